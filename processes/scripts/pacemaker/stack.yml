@@ -7,6 +7,8 @@ packages:
   - corosync
   - corosync-*
   - corosynclib
+# stop.py only prepares a shutdown, and stops nothing.
+rolling-restart: false
 preflight:
   - name: Layout
     script: layout.py

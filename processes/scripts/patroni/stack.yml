@@ -8,6 +8,9 @@ packages:
   - postgresql1?-*
   - etcd
   - etcd-server
+units:
+  - patroni.service
+  - patroni@*
 preflight:
   - name: Layout
     script: layout.py

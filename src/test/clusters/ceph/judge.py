@@ -111,7 +111,8 @@ class CephTest(ClusterTest):
         state.assert_same()
         return "\n".join(run.findings("blocks"))
 
-    def judge_roll(self, procedure: Callable[[Callable[[], None]], object], moving_pools: Sequence[int] = ()) -> None:
+    def judge_roll(self, procedure: Callable[[Callable[[], None]], object], moving_pools: Sequence[int] = (),
+                   power: Sequence[Power] = REBOOTED_ONCE) -> None:
         """The procedure must keep calling its argument, which watches the OSDs' processes.
 
         `moving_pools` are the ids of the pools that the test keeps moving. Their PGs need all their copies, but may be misplaced.
@@ -136,7 +137,7 @@ class CephTest(ClusterTest):
             ended = self.ended_at()
         ceph.observer.run("systemctl is-active pgs; systemctl stop pgs")
 
-        self.assert_power(ceph.servers, since, REBOOTED_ONCE)
+        self.assert_power(ceph.servers, since, power)
         self.assert_power([ceph.clay], since, [])
         self.judge_turns(ceph.osd_maps(before), stopped, ended)
         self.judge_service(since, before)

@@ -39,6 +39,16 @@ class WholeCluster(CephTest):
 
 
 class Steps(WholeCluster):
+    def test_rolling_restart(self) -> None:
+        """As in a rolling reboot, but no host reboots, and each monitor and manager has a new process too."""
+        self.begin_whole()
+        daemons = [(node, name) for node in self.ceph.servers for name in ("ceph-mon", "ceph-mgr")]
+        before = {(node, name): node.processes(name) for node, name in daemons}
+
+        self.judge_roll(lambda watch: self.start("ceph-rolling-restart").finish(watch), power=[])
+
+        self.assertEqual([(node, name) for node, name in daemons if before[node, name] & node.processes(name)], [])
+
     def power_gravel_off(self) -> None:
         power_off(self.ceph.gravel)
         wait_for("Ceph to miss gravel", lambda: self.ceph.osd_map().down == self.ceph.osds[self.ceph.gravel], every=3)

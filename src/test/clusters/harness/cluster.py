@@ -3,6 +3,7 @@ import abc
 import itertools
 import shlex
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from typing import ClassVar, Literal
 
 from .bmc import Bmc
@@ -63,10 +64,11 @@ class Cluster(abc.ABC):
     """A subclass names its stack and image, and implements `install`. Only one cluster exists at a time.
 
     Each installation has its own `name` in the inventory, so Quiesce takes it for a new cluster and needs no restart.
-    `settings` holds further keys of the cluster's entry, such as applications.
+    `settings` holds further keys of the cluster's entry, such as applications. `runbooks` becomes the watched folder.
     """
     stack: ClassVar[str]
     image: Image = BASE
+    runbooks: ClassVar[Path | None] = None
     _serial = itertools.count(1)
 
     def __init__(self) -> None:

@@ -17,6 +17,7 @@ from .machine import REPOSITORY, say
 
 JAVA = Image("java", ("openjdk-25-jre-headless",), suite="trixie")
 INVENTORY = "/etc/quiesce/inventory.yml"
+RUNBOOKS = "/etc/quiesce/runbooks"
 
 
 def manual_commands(page: str, section: str) -> list[str]:
@@ -59,6 +60,10 @@ class Quiesce:
     def manage(self, cluster: Cluster, settings: Mapping[str, object] = {}) -> None:
         """Makes this the only cluster of the inventory. Other settings, or a changed entry of it, cost a restart."""
         self._exchange_keys(cluster)
+        if cluster.runbooks and RUNBOOKS not in self._settings.values():
+            self.host.disk.copy(cluster.runbooks, RUNBOOKS)
+        if cluster.runbooks:
+            settings = {**settings, "quiesce.runbooks": RUNBOOKS}
         inventory = json.dumps({"quiesce": {"clusters": [cluster.inventory()]}}, indent=2)
         # The API shows when a new cluster is in force, but not when a change of a known one is.
         restart = settings != self._settings or (inventory != self._inventory and json.dumps(cluster.name) in self._inventory)

@@ -75,20 +75,23 @@ def run_tests(tests: Sequence[ClusterTest], fail_fast: bool, hold: bool) -> int:
 
 
 def race(tests: Sequence[ClusterTest]) -> int:
-    """Runs the rolling reboot and the playbook alternately, on the same cluster and under the same judge."""
+    """Runs the rolling reboot and each playbook in turn, on the same cluster and under the same judge."""
     case = next((type(test) for test in tests if all(hasattr(test, name) for name in RACERS)), None)
     if not case:
         raise HarnessError(f"a race needs a class with {' and '.join(RACERS)}, and there is none")
-    rounds = [[case(name) for name in RACERS] for _ in range(ROUNDS)]
-    for number, pair in enumerate(rounds, 1):
-        for test in pair:
+    playbooks = [name for name in dir(case) if name.startswith(RACERS[1])]
+    rounds = [[case(name) for name in (RACERS[0], *playbooks)] for _ in range(ROUNDS)]
+    for number, racers in enumerate(rounds, 1):
+        for test in racers:
             test.name += f"-{number}"
-    verdict = run_tests([test for pair in rounds for test in pair], fail_fast=True, hold=False)
+    verdict = run_tests([test for racers in rounds for test in racers], fail_fast=True, hold=False)
     if verdict == PASSED:
-        times = [(ours.timings[-1], theirs.timings[-1]) for ours, theirs in rounds]
-        report = "".join(f"Quiesce {ours:.1f} s, Ansible {theirs:.1f} s, ratio {ours / theirs:.2f}\n" for ours, theirs in times)
-        report += f"median ratio: {statistics.median(ours / theirs for ours, theirs in times):.2f}\n"
-        spent = [time_spent(ours.logs) for ours, _ in rounds]
+        report = ""
+        for place, playbook in enumerate(playbooks, 1):
+            times = [(racers[0].timings[-1], racers[place].timings[-1]) for racers in rounds]
+            report += "".join(f"Quiesce {ours:.1f} s, Ansible {theirs:.1f} s, ratio {ours / theirs:.2f}\n" for ours, theirs in times)
+            report += f"median ratio to {playbook}: {statistics.median(ours / theirs for ours, theirs in times):.2f}\n"
+        spent = [time_spent(racers[0].logs) for racers in rounds]
         report += "".join(f"Quiesce's mean time for {kind}: {statistics.mean(each[kind] for each in spent):.1f} s\n" for kind in KINDS)
         (case.fixtures.logs / "race.txt").write_text(report)
         print(report, end="")

@@ -1,4 +1,4 @@
-"""Three hosts with an application, and a fourth with their load balancer, their apt repository and a writing client."""
+"""Some hosts with an application, and another with their load balancer, their apt repository and a writing client."""
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -16,10 +16,16 @@ class WebHosts(Cluster):
     stack = "hosts"
     image = Image("hosts", ("apt-utils", "haproxy", "redis-server", "socat"), after="systemctl disable haproxy redis-server")
 
+    def __init__(self, count: int = 3) -> None:
+        super().__init__()
+        self._count = count
+
     def install(self) -> None:
         self.add_node("web-1")
         self.add_node("web-2", power="ipmi", sudo=True)
         self.add_node("web-3", power="redfish-session")
+        for number in range(4, self._count + 1):
+            self.add_node(f"web-{number}")
         self.gate = self.add_host("gate")
         self.writer = Writer(self.gate)
         self.version = 0
@@ -34,7 +40,8 @@ class WebHosts(Cluster):
             node.disk.write("/etc/apt/sources.list", "deb [trusted=yes] http://gate ./\n")
             node.disk.write("/etc/apt/apt.conf.d/90patience", 'Acquire::http::Timeout "120";\n')
         self.gate.disk.copy(FILES, "/opt")
-        self.gate.disk.copy(FILES / "haproxy.cfg", "/etc/haproxy/haproxy.cfg")
+        servers = "".join(f"    server {node} {node}:6379\n" for node in self.nodes)
+        self.gate.disk.write("/etc/haproxy/haproxy.cfg", (FILES / "haproxy.cfg").read_text() + servers)
         self.boot()
         self.gate.run("systemctl start haproxy")
         self.publish_update()
@@ -63,6 +70,14 @@ class WebHosts(Cluster):
 
     def is_patched(self, node: Host) -> bool:
         return node.run("dpkg-query --show -f '${db:Status-Status} ${Version}' ledger") == f"installed {self.version}"
+
+    @contextmanager
+    def out_of_service(self, node: Host) -> Iterator[None]:
+        """Takes a host out as carefully as a run would."""
+        hook = HOOK.replace("{{node}}", node.name)
+        node.run(f"{hook % 'drain'} && sleep 2 && {HALT}")
+        yield
+        node.run(f"systemctl start ledger && {hook % 'ready'}")
 
     def drained(self) -> list[str]:
         """The hosts to which the load balancer sends nothing."""

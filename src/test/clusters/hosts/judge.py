@@ -26,12 +26,16 @@ class HostsTest(ClusterTest):
             assert notes.count("dpkg begins") == notes.count("dpkg ends") + notes.count("dpkg fails"), f"dpkg was killed on {node}"
 
     def judge_reboots(self, rebooted: Sequence[Node]) -> None:
-        self.assert_power(rebooted, self.since, REBOOTED_ONCE)
-        self.assert_power(set(self.nodes) - set(rebooted), self.since, [])
+        self.judge_restarts(rebooted, REBOOTED_ONCE)
+
+    def judge_restarts(self, restarted: Sequence[Node], power: Sequence[Power]) -> None:
+        self.assert_power(restarted, self.since, power)
+        self.assert_power(set(self.nodes) - set(restarted), self.since, [])
         self.judge_service()
         attempts = [event.text for event in witness.events(self.cluster.gate, self.cluster.writer.log, self.since)]
         assert "failed" not in attempts, f"{attempts.count('failed')} requests of the client have failed"
-        for earlier, later in pairwise(rebooted):
+        assert all(map(self._outage, restarted)), "the application has not restarted on each host"
+        for earlier, later in pairwise(restarted):
             assert self._outage(earlier)[-1] < self._outage(later)[0], f"{later} stopped before {earlier} was back"
 
     def seconds_out_of_service(self, node: Node) -> float:

@@ -4,9 +4,9 @@ import re
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 
-from harness import Node, Quiesce, Run, expect, power_off, say, wait_for
+from harness import Node, Quiesce, Run, expect, power_off, say, wait_for, witness
 
 from .cluster import HALT, flag, is_in_dpkg
 from .judge import HostsTest
@@ -53,6 +53,33 @@ class Runbooks(HostsTest):
         self.start("hosts-rolling-reboot", onlyIfNeeded=True).finish()
 
         self.judge_reboots([node])
+
+    def test_rolling_restart(self) -> None:
+        self.start("hosts-rolling-restart").finish()
+
+        self.judge_restarts(self.nodes, [])
+
+    def test_window(self) -> None:
+        """The inventory has a daily window that opens in three minutes. Quiesce is restarted after the approval."""
+        self.spoil()
+        self.quiesce()
+        self.cluster.publish_update()
+        opens = (datetime.now(UTC) + timedelta(minutes=3)).replace(second=0, microsecond=0)
+        self.cluster.settings["schedule"] = {"windows": [
+            {"runbook": "hosts-rolling-reboot", "cron": f"{opens.minute} {opens.hour} * * *", "lasts": "1h", "variables": {"patch": True}}]}
+        quiesce, path = self.quiesce(), f"clusters/{self.cluster.name}"
+
+        expect("the run of the window", lambda: quiesce.operator.get(path)["nextWindow"]["run"])
+        run = quiesce.adopt(quiesce.operator.get(path)["nextWindow"]["run"])
+        run.follow(until=lambda: run.approved_at)
+        quiesce.restart()
+        run.finish()
+
+        self.assertGreater(min(witness.events(node, since=self.since)[0].time for node in self.nodes), opens.timestamp())
+        self.judge_reboots(self.nodes)
+        self.judge_patch(self.nodes)
+        self.assertEqual(len(quiesce.operator.get(f"runs?cluster={self.cluster.name}")["runs"]), 1)
+        self.assertEqual(datetime.fromisoformat(quiesce.operator.get(path)["nextWindow"]["from"]), opens + timedelta(days=1))
 
     def test_failed_patch(self) -> None:
         node = self.cluster.node("web-2")

@@ -59,6 +59,18 @@ class Judge:
         self._one_switchover()
         self.cluster.writer.assert_no_pause(self.since, MAX_PAUSE_SECONDS)
 
+    def restart_services(self, procedure: Callable[[], None]) -> None:
+        procedure()
+
+        self._test.assert_power(self.cluster.nodes, self.since, [])
+        turns = sorted((self._first(host, "patroni stops"), host.name) for host in self.cluster.members)
+        for (went, name), (then, following) in pairwise([*turns, (self._test.ended_at(), "the end")]):
+            assert self._first(self.cluster.node(name), "started streaming WAL", went) < then, f"{following} came before {name} was back"
+        assert turns[-1][1] == self.leader.name, f"the leader {self.leader} did not go last"
+        self.whole()
+        self._one_switchover()
+        self.cluster.writer.assert_no_pause(self.since, MAX_PAUSE_SECONDS)
+
     def _one_switchover(self) -> None:
         leaders, asked = [self.leader.name], False
         for key, value in self.cluster.history(self._revision):

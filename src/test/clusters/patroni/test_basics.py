@@ -48,6 +48,11 @@ class Plain(case.PatroniTest):
         """Each host reboots once, after the last is back. The leader goes last, after one switchover. No row is lost."""
         self.roll()
 
+    def test_rolling_restart(self) -> None:
+        """Like the rolling reboot, but each host stays up."""
+        self.quiesce()
+        self.judge().restart_services(lambda: self.run_runbook("rolling-restart"))
+
     def test_roll_ansible(self) -> None:
         with self.must_pass():
             self.judge().roll(lambda: self.playbook(PLAYBOOK).finish())

@@ -3,11 +3,11 @@ package io.quiesce.inventory;
 import io.quiesce.core.facts.Canonical;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import java.time.ZoneId;
+import java.util.stream.Stream;
 
 /**
  * A run that recurs, and that a person approves each time. Pure.

@@ -33,6 +33,9 @@ public record Stack(
     /** The id of the status runbook for a stack that has none of its own. It runs on any cluster. */
     public static final String GENERIC_STATUS = "generic" + STATUS;
 
+    /** The start of the id of the runbook that runs one script of {@code scripts/checks/}. */
+    public static final String CHECKS = "checks-";
+
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
     public Stack {
@@ -70,6 +73,20 @@ public record Stack(
 
     public boolean isStatusRunbook(String runbook) {
         return runbook.equals(statusRunbook()) || runbook.equals(GENERIC_STATUS);
+    }
+
+    /** Whether the id is that of a status runbook or of a check, whatever the stack. */
+    public static boolean onlyReports(String runbook) {
+        return runbook.endsWith(STATUS) || runbook.startsWith(CHECKS);
+    }
+
+    public boolean isCheckRunbook(String runbook) {
+        return runbook.startsWith(CHECKS) && !ownsRunbook(runbook) && !equals(Site.STACK);
+    }
+
+    /** Whether the runbook may be started on a cluster of this stack. */
+    public boolean takesRunbook(String runbook) {
+        return ownsRunbook(runbook) || isStatusRunbook(runbook) || isCheckRunbook(runbook);
     }
 
     /** Whether one runbook id could match both stacks. */

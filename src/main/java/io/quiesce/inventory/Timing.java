@@ -1,15 +1,13 @@
 package io.quiesce.inventory;
 
-import java.time.LocalDateTime;
-import java.util.Objects;
-import java.util.stream.Stream;
-
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.scheduling.support.CronExpression;
 
 /** When an entry of a {@link Schedule} is due. */

@@ -115,8 +115,9 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
             process.addBuiltInListener(
                     ExecutionListener.EVENTNAME_START, (ExecutionListener) RunbookParseListener::refuseUnlessCalled);
         } else if (inventory.clusters().stream()
-                .anyMatch(cluster -> cluster.stack().isStatusRunbook(process.getKey()))) {
-            // people start a status runbook with the button Check now, so no list of runbooks offers it
+                .anyMatch(cluster -> cluster.stack().isStatusRunbook(process.getKey())
+                        || cluster.stack().isCheckRunbook(process.getKey()))) {
+            // these have no start form: people start them from a cluster's page
             process.setStartableInTasklist(false);
         }
     }

@@ -35,12 +35,14 @@ async function refresh() {
   }
 }
 
-// Keeps the focus and the unfolded sections.
+// Keeps the focus, the unfolded sections and the choice of nodes.
 function swapContent(next) {
   const focused = main.contains(document.activeElement) ? focusKey(document.activeElement) : null;
   const openIds = [...main.querySelectorAll('details[open]')].map(details => details.id);
+  const unticked = [...main.querySelectorAll('[name=node]:not(:checked)')].map(box => box.value);
   main.replaceChildren(trouble, ...next.childNodes);
   openIds.forEach(id => main.querySelector(`#${CSS.escape(id)}`)?.setAttribute('open', ''));
+  main.querySelectorAll('[name=node]').forEach(box => { box.checked = !unticked.includes(box.value); });
   localizeTimes(main);
   keepNamesWhole();
   notifyOfNewQuestions();

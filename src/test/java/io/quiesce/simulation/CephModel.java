@@ -45,6 +45,7 @@ final class CephModel implements Model {
                         "ceph-reboot-host",
                         Map.of("node", "ce-1", "patch", true),
                         () -> hosts.duringPatch(() -> restartByPatch("ce-1"))),
+                new Exercise("services", "ceph-rolling-restart", Map.of("onlyNodes", ofSeries)),
                 new Exercise("stop", "ceph-stop-host", Map.of("node", "ce-1")),
                 new Exercise("shutdown", "ceph-shutdown", Map.of()));
     }

@@ -86,6 +86,7 @@ final class HostsModel implements Model {
                         "later",
                         "hosts-rolling-reboot",
                         Map.of("notBefore", clock.instant().plusSeconds(1800).toString())),
+                new Exercise("services", "hosts-rolling-restart", Map.of()),
                 new Exercise("shutdown", "hosts-shutdown", Map.of()));
     }
 

@@ -14,6 +14,7 @@ import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ final class ScriptsModel implements Model {
     /** When the last job of a node ends. A node without an entry takes new jobs. */
     private final Map<String, Instant> idleFrom = new HashMap<>();
 
+    private final Map<String, Integer> invocations = new HashMap<>();
     private final Set<String> stopped = new TreeSet<>();
     private final Set<String> drained = new TreeSet<>();
     private List<String> skipped = List.of();
@@ -104,7 +106,17 @@ final class ScriptsModel implements Model {
         change("close", node -> isClosed = true);
         change("open", node -> isClosed = false);
         change("stop", stopped::add);
-        change("start", stopped::remove);
+        change("start", node -> {
+            if (stopped.remove(node)) {
+                invocations.merge(node, 1, Integer::sum);
+            }
+        });
+        hosts.on(
+                "systemctl show .*",
+                (node, line) -> prints(
+                        "Id=patroni.service",
+                        "ActiveState=" + (stopped.contains(node) ? "inactive" : "active"),
+                        "InvocationID=" + invocations.getOrDefault(node, 0)));
     }
 
     private void check(String script, BiFunction<String, String, CommandResult> answer) {
@@ -152,7 +164,7 @@ final class ScriptsModel implements Model {
 
     @Override
     public List<Exercise> exercises() {
-        return List.of(
+        List<Exercise> exercises = new ArrayList<>(List.of(
                 new Exercise(
                         "series",
                         stack + "-rolling-reboot",
@@ -162,7 +174,11 @@ final class ScriptsModel implements Model {
                                 "onlyNodes",
                                 shape.has(Shape.Trait.BATCHES) ? "pg-1, pg-2, pg-5" : "pg-1, pg-2")),
                 new Exercise("reboot", stack + "-reboot-host", Map.of("node", "pg-1", "patch", true)),
-                new Exercise("shutdown", stack + "-shutdown", Map.of()));
+                new Exercise("shutdown", stack + "-shutdown", Map.of())));
+        if (stack.equals("patroni")) {
+            exercises.add(new Exercise("services", "patroni-rolling-restart", Map.of("onlyNodes", "pg-1, pg-2")));
+        }
+        return exercises;
     }
 
     @Override

@@ -362,7 +362,7 @@ final class Trial {
 
     /** A reboot that only other nodes keep from going on must return its node to service before it asks. */
     void requireNotDrainedForNothing(String run) {
-        boolean declaresReturn = runbookOf(run).endsWith("-reboot-host");
+        boolean declaresReturn = runbookOf(run).matches(".*-(reboot-host|service-restart)");
         if (declaresReturn
                 && struck.size() == 1
                 && struck.get(0).startsWith("peer-")

@@ -107,7 +107,7 @@ class AccessConfiguration {
         "/start/**",
         "/power-failure",
         "/readiness",
-        "/clusters/*",
+        "/clusters/**",
         "/tokens/**",
         "/accounts/**",
         Routes.ROOT + "/**",

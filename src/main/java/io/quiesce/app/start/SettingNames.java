@@ -17,6 +17,7 @@ final class SettingNames {
                     lab lab-database lab-directory lab-pace
                     audit.file
                     approval.abort approval.answer approval.second-person approval.start
+                    download.at-once
                     drain.down-within drain.health-delay drain.look-every drain.stuck-after
                     final-check.timeout
                     ldap.bind-dn ldap.bind-password-command ldap.bind-password-env ldap.bind-password-file ldap.ca-file

@@ -1,35 +1,34 @@
 package io.quiesce.automation.status;
 
 import io.quiesce.automation.notifications.Alarm;
-import java.util.function.BinaryOperator;
-import java.time.temporal.ChronoUnit;
-import java.time.Clock;
+import io.quiesce.automation.status.WindowRows.Row;
+import io.quiesce.core.api.NextWindow;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
-import java.util.Collections;
-import java.util.Comparator;
-import org.springframework.stereotype.Component;
-import java.time.Duration;
-import java.util.HashMap;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.MaintenanceWindow;
+import io.quiesce.inventory.MaintenanceWindow.Opening;
 import io.quiesce.run.lock.Hold;
 import io.quiesce.run.lock.Holds;
-import java.time.Instant;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.steps.planning.LateStart;
-import java.util.List;
-import io.quiesce.inventory.MaintenanceWindow;
-import java.util.Map;
-import io.quiesce.core.api.NextWindow;
-import java.util.Optional;
-import io.quiesce.runbooks.ReadOnlyStarts;
-import io.quiesce.core.basics.Starter;
-import java.util.stream.Stream;
-import io.quiesce.core.facts.TimeFormat;
-import org.springframework.transaction.support.TransactionTemplate;
-import java.util.UUID;
 import io.quiesce.run.lock.WaitingRun;
-
-import io.quiesce.automation.status.WindowRows.Row;
-import io.quiesce.inventory.MaintenanceWindow.Opening;
+import io.quiesce.runbooks.ReadOnlyStarts;
+import io.quiesce.steps.planning.LateStart;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Starts an ordinary run for each occurrence of the inventory's maintenance windows, and tells which comes next. Every
@@ -84,8 +83,9 @@ public record MaintenanceWindows(
         Map<String, Entry> entries = entries();
         Map<String, Row> known = rows.findAll();
         entries.keySet().stream().filter(digest -> !known.containsKey(digest)).forEach(digest -> rows.add(digest, now));
-        rows.findAll().forEach((digest, row) -> Optional.ofNullable(entries.get(digest))
-                .ifPresentOrElse(entry -> startIfDue(entry, row, now), () -> forget(row, now)));
+        rows.findAll()
+                .forEach((digest, row) -> Optional.ofNullable(entries.get(digest))
+                        .ifPresentOrElse(entry -> startIfDue(entry, row, now), () -> forget(row, now)));
     }
 
     private Map<String, Entry> entries() {
@@ -101,7 +101,8 @@ public record MaintenanceWindows(
     /** Nobody is asked while the cluster is on hold, nor before the previous occurrence has closed. */
     private void startIfDue(Entry entry, Row row, Instant now) {
         Stream<Opening> openings = entry.window().openings(row.closesAt(), TimeFormat.zone());
-        List<Opening> due = openings.takeWhile(each -> !each.from().minus(entry.window().askBefore()).isAfter(now))
+        List<Opening> due = openings.takeWhile(
+                        each -> !each.from().minus(entry.window().askBefore()).isAfter(now))
                 .toList();
         if (due.isEmpty() || now.isBefore(row.closesAt())) {
             return;
@@ -150,7 +151,8 @@ public record MaintenanceWindows(
                         entry.cluster(),
                         "The window of %s is left out".formatted(TimeFormat.text(opening.from())),
                         "%s (%s): %s Nothing was changed."
-                                .formatted(entry.window().reason(), entry.window().runbook(), why)));
+                                .formatted(
+                                        entry.window().reason(), entry.window().runbook(), why)));
     }
 
     private void ifClaimed(Row row, Opening opening, Runnable action) {

@@ -1,12 +1,12 @@
 package io.quiesce.automation.status;
 
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
-import org.springframework.dao.DuplicateKeyException;
-import java.time.Instant;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.Map;
 import io.quiesce.core.database.SqlClient;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Stores how far each maintenance window has been handled. Thread-safe; works in the caller's transaction. */
 @Component

@@ -1,8 +1,8 @@
 package io.quiesce.core.api;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 @Schema(description = "The next maintenance window of the inventory's schedule.")
 public record NextWindow(

@@ -58,7 +58,22 @@ public record RunDetail(
 
         List<NodeEntry> nodes,
         @Nullable Series series,
-        @Nullable FinalCheck finalCheck) {
+        @Nullable FinalCheck finalCheck,
+
+        @Schema(description = "What each node has answered to a check of scripts/checks. Empty for other runs.")
+        List<Answer> answers) {
+
+    public record Answer(
+            String node,
+
+            @Schema(allowableValues = {"ok", "warning", "critical", "unknown"})
+            String status,
+
+            String sentence) {
+
+        /** The kind of the result that holds the answers in the record. */
+        public static final String KIND = "check";
+    }
 
     @Schema(description = "A period in which a step, a task or a phase was active.")
     public record Activity(

@@ -29,7 +29,7 @@ public final class EngineViews {
     /** The versions of all processes. The engine's own query parses the diagram of each result. */
     public static final String DEFINITIONS = """
             (select P.ID_ as id, P.KEY_ as process, P.NAME_ as name, P.VERSION_ as version, P.DEPLOYMENT_ID_ as deployment,
-                P.STARTABLE_ as is_startable, P.TENANT_ID_ as tenant
+                P.STARTABLE_ as is_startable, P.SUSPENSION_STATE_ = 1 as is_active, P.TENANT_ID_ as tenant
             from ACT_RE_PROCDEF P)""";
 
     /** The deployments. The person is null if Quiesce has deployed from a folder. */

@@ -1,19 +1,17 @@
 package io.quiesce.inventory.yaml;
 
-import java.time.Duration;
 import io.quiesce.inventory.MaintenanceWindow;
-import io.quiesce.inventory.WrittenDuration;
-
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.Timing;
+import io.quiesce.inventory.WrittenDuration;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Reads the schedule of one cluster. Whether a runbook is deployed and takes its variables shows only at its start. */

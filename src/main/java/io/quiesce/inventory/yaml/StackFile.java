@@ -23,6 +23,7 @@ import org.yaml.snakeyaml.nodes.Node;
  * @param tolerated see {@link io.quiesce.core.facts.WarningKinds}
  * @param passing likewise; empty if the file lacks the key
  * @param units patterns for the systemd units that the runbooks start and wait for after a boot
+ * @param rollingRestart whether the scripts {@code stop} and {@code start} may restart one node of a working cluster
  */
 public record StackFile(
         Optional<String> title,
@@ -33,7 +34,8 @@ public record StackFile(
         List<String> transients,
         List<String> tolerated,
         Optional<List<String>> passing,
-        List<String> units) {
+        List<String> units,
+        boolean rollingRestart) {
 
     /**
      * @param script a file name in the stack's folder
@@ -51,7 +53,8 @@ public record StackFile(
             List.of(),
             List.of(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            true);
 
     private static final int MAX_PREFLIGHT = 10;
     private static final String EXPECTED_SCRIPT = "the file name of a script, without its folder";
@@ -96,7 +99,8 @@ public record StackFile(
                 "transient",
                 "tolerated",
                 "passing",
-                "units");
+                "units",
+                "rolling-restart");
         Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups")
@@ -125,7 +129,8 @@ public record StackFile(
                 fields.get("units").stream()
                         .flatMap(list -> list.items("a list of units").stream())
                         .flatMap(item -> item.text(EXPECTED_UNIT, UNIT.asMatchPredicate()).stream())
-                        .toList());
+                        .toList(),
+                fields.get("rolling-restart").flatMap(YamlValue::flag).orElse(true));
     }
 
     private static List<Preflight> preflight(YamlValue list) {

@@ -104,8 +104,7 @@ public final class Patch {
     // the package lists take space too
     private static final String DOWNLOAD = """
             echo "lists 0 0 $cache" | fits || exit
-            refresh || exit
-            guard
+            %sguard
             [ -z "$changes" ] || download
             """;
 
@@ -162,9 +161,15 @@ public final class Patch {
     /**
      * Returns the change that prepares {@code patch: auto} on a node in service. It fetches the package lists and the
      * packages, and fails if the patch would exceed its limits or run out of space.
+     *
+     * @param hasFreshLists whether an earlier download has fetched the lists, so that this one asks the mirror only for
+     *     what is still missing
      */
-    public static Command download(Limits limits, Duration timeout) {
-        String script = guarded(limits) + PackageManager.downloadFunctions() + FreeSpace.FUNCTIONS + DOWNLOAD;
+    public static Command download(Limits limits, Duration timeout, boolean hasFreshLists) {
+        String script = guarded(limits)
+                + PackageManager.downloadFunctions()
+                + FreeSpace.FUNCTIONS
+                + DOWNLOAD.formatted(hasFreshLists ? "" : REFRESH);
         return Command.change(Command.DOWNLOAD, script, Collections.min(List.of(timeout, POLL)))
                 .polled()
                 .describedAs("Download the patch");

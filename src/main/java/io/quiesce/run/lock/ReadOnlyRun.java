@@ -26,7 +26,9 @@ public record ReadOnlyRun(
     /** What the run is for. */
     public enum Kind {
         PLAN_ONLY,
-        STATUS
+        STATUS,
+        /** One script of {@code scripts/checks/}, on request. */
+        CHECK
     }
 
     public String id() {

@@ -6,6 +6,7 @@ import io.quiesce.core.facts.StepKind;
 import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.remote.hosts.Reboot;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,12 @@ public record DrawnRow(
 
     public DrawnRow marked(RowMark mark, String difference) {
         return with(new Review(review.status(), mark, difference));
+    }
+
+    /** Returns a copy for only those of its nodes that are among these. */
+    public DrawnRow onlyOn(Collection<String> chosen) {
+        List<String> fewer = nodes.stream().filter(chosen::contains).toList();
+        return new DrawnRow(element, step, fewer, atOnce, what, when, forceful, after, details, review, permit);
     }
 
     private DrawnRow with(Review other) {

@@ -47,6 +47,11 @@ public record PlanRow(
         return new PlanRow(number, node, role, what, kind, drawn, command, null, summary, irreversible);
     }
 
+    /** Returns a copy that a plan shows where the step with this bean name is drawn. */
+    public PlanRow ofStep(String bean) {
+        return new PlanRow(order, node, role, what, kind, drawn, command, bean, summary, irreversible);
+    }
+
     PlanRow withSummary(String text) {
         return new PlanRow(order, node, role, what, kind, drawn, command, step, text, irreversible);
     }

@@ -10,6 +10,7 @@ public final class SharedSteps {
     public static final String SAMPLE_COMMAND = "sampleCommand";
     public static final String RUN_CHECK = "runCheck";
     public static final String CHECK_BY_COMMAND = "checkByCommand";
+    public static final String RECORD_ANSWERS = "recordAnswers";
     public static final String HALT_APPLICATIONS = "haltApplications";
     public static final String START_APPLICATIONS = "startApplications";
     public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
@@ -18,6 +19,7 @@ public final class SharedSteps {
     public static final String PATCH_HOSTS = "patchHosts";
     public static final String STOP_AGAIN = "stopAgain";
     public static final String REBOOT_HOSTS = "rebootHosts";
+    public static final String PROVE_RESTART = "proveRestart";
 
     private static final Set<String> LISTED = Set.of(
             RUN_COMMAND,
@@ -25,6 +27,7 @@ public final class SharedSteps {
             SAMPLE_COMMAND,
             RUN_CHECK,
             CHECK_BY_COMMAND,
+            RECORD_ANSWERS,
             HALT_APPLICATIONS,
             START_APPLICATIONS,
             SHUT_DOWN_HOSTS,
@@ -42,6 +45,6 @@ public final class SharedSteps {
     }
 
     public static boolean isCheck(String bean) {
-        return bean.equals(RUN_CHECK) || bean.equals(CHECK_BY_COMMAND);
+        return bean.equals(RUN_CHECK) || bean.equals(CHECK_BY_COMMAND) || bean.equals(RECORD_ANSWERS);
     }
 }

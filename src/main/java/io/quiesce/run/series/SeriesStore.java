@@ -178,6 +178,12 @@ public final class SeriesStore implements NeededRuns {
                 where root_id = ? and name = ? and attempt = ? and state <> 'SKIPPED'""", person, clock.instant(), runId, turn.name(), turn.attempt());
     }
 
+    /** Returns false if the turn no longer waits. */
+    public boolean markNotNeeded(String runId, TurnProgress turn) {
+        String sql = "update series_turn set state = 'NOT_NEEDED' where root_id = ? and name = ? and state = 'WAITING'";
+        return update(sql, runId, turn.name());
+    }
+
     /** Returns false if the turn has moved on since it was read. */
     public boolean requeue(String runId, TurnProgress turn) {
         return update("""

@@ -10,7 +10,7 @@ public enum TurnState {
     /** Its child run ended in any other way, or could not be started. */
     FAILED,
     SKIPPED,
-    /** Its node needed no reboot when the plan was made. It gets no child run. */
+    /** Its node needed no reboot when the plan was made, or nothing at all after the download. It gets no child run. */
     NOT_NEEDED;
 
     /** Whether the turn's nodes still need their maintenance, in this series or a later one. */

@@ -22,6 +22,7 @@ public final class ChangeProperties {
     private static final String ONLY_WHERE_OPEN = "onlyWhereOpen";
     private static final String ONLY_WHERE_LEFT = "onlyWhereLeft";
     private static final String LAST_BY_CHECK = "lastByCheck";
+    private static final String STARTS_FIRST = "startsFirst";
     private static final String MARK = "property:";
 
     private ChangeProperties() {}
@@ -41,7 +42,8 @@ public final class ChangeProperties {
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
                 .flatMap(properties -> properties.getCamundaProperties().stream())
                 .forEach(property -> drawn.putIfAbsent(property.getCamundaName(), property.getCamundaValue()));
-        for (String name : List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, ONLY_WHERE_LEFT, LAST_BY_CHECK)) {
+        for (String name :
+                List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, ONLY_WHERE_LEFT, LAST_BY_CHECK, STARTS_FIRST)) {
             inputs.compute(MARK + name, (same, variable) -> drawn.get(name));
         }
     }
@@ -85,6 +87,11 @@ public final class ChangeProperties {
     /** Returns the label of an earlier check. The nodes that this check reports get the command last. */
     public static Optional<String> lastByCheck(Run run) {
         return value(run, LAST_BY_CHECK);
+    }
+
+    /** Whether a check names the node that starts first, or a command goes to that node before the others. */
+    public static boolean startsFirst(Run run) {
+        return value(run, STARTS_FIRST).equals(Optional.of("true"));
     }
 
     private static Optional<String> value(Run run, String property) {

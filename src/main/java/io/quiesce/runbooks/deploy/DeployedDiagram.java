@@ -95,13 +95,29 @@ public final class DeployedDiagram {
     /** Whether a new run of the same runbook would get other diagrams, forms or scripts than this active one has. */
     public boolean isSuperseded(String runId) {
         String own = versionOf(runId);
+        return !isSameRunbook(own, latestLike(own));
+    }
+
+    /** Returns the scripts of a run that a new run would get with another text; none if the run has ended. */
+    public List<String> findChangedScripts(String runId) {
+        return definitionOf(runId).stream()
+                .flatMap(own -> DrawnRunbook.editedScripts(
+                        readVersion(own).runbook().outline(),
+                        readVersion(latestLike(own)).runbook().scripts())
+                        .stream())
+                .toList();
+    }
+
+    /** Returns the latest version of the runbook that this is a version of. */
+    public String latestLike(String definitionId) {
         RepositoryService deployed = engine.repository();
         ProcessDefinition latest = deployed.createProcessDefinitionQuery()
-                .processDefinitionKey(deployed.getProcessDefinition(own).getKey())
+                .processDefinitionKey(
+                        deployed.getProcessDefinition(definitionId).getKey())
                 .withoutTenantId()
                 .latestVersion()
                 .singleResult();
-        return latest != null && !isSameRunbook(own, latest.getId());
+        return latest == null ? definitionId : latest.getId();
     }
 
     private String digest(String definitionId) {

@@ -67,6 +67,11 @@ final class DeployedRunbooks {
         return database.sql(sql.formatted(EngineViews.DEFINITIONS)).list(String.class);
     }
 
+    List<String> idsFrom(DeploymentSource deploymentSource) {
+        return database.sql("select runbook from deployed_runbook where door = ?", deploymentSource)
+                .list(String.class);
+    }
+
     void forget(DeploymentSource deploymentSource, String runbook) {
         database.update("delete from deployed_runbook where runbook = ? and door = ?", runbook, deploymentSource);
     }

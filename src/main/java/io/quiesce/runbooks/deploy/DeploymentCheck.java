@@ -7,6 +7,7 @@ import io.quiesce.runbooks.files.LimitExceededException;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FileSet;
+import io.quiesce.runbooks.folder.LocalSyntax;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFile;
 import io.quiesce.runbooks.folder.RunbookFiles;
@@ -32,6 +33,8 @@ import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.camunda.bpm.engine.repository.ResourceTypes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -46,6 +49,8 @@ import org.springframework.util.function.SingletonSupplier;
 public final class DeploymentCheck implements Deployer {
 
     /** After these violations nothing reads the files again, so that the refusal comes quickly. */
+    private static final Logger log = LoggerFactory.getLogger(DeploymentCheck.class);
+
     private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
 
     private static final SingletonSupplier<Set<String>> DIAGRAMS_IN_JAR = SingletonSupplier.of(
@@ -98,6 +103,12 @@ public final class DeploymentCheck implements Deployer {
             all.addAll(violations(deployment, files));
             return all;
         }));
+        Map<String, String> texts = new TreeMap<>();
+        deployment
+                .getResources()
+                .forEach((name, file) ->
+                        texts.put(name, FileText.of(file.getBytes()).text()));
+        LocalSyntax.errors(texts).forEach(error -> log.warn("{}: {}", error.what(), String.join(" ", error.why())));
     }
 
     private static void refuse(List<Violation> violations) {

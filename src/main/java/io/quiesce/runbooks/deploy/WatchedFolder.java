@@ -37,6 +37,7 @@ final class WatchedFolder {
     private final RunbookDeployments deployments;
     private final FolderRefusals folderRefusals;
     private final Inventory inventory;
+    private final RemovedRunbooks removed;
 
     /** The file digests of the last poll; empty before the first poll. */
     private Optional<Map<String, String>> lastPoll = Optional.empty();
@@ -59,12 +60,14 @@ final class WatchedFolder {
             ShippedFiles shipped,
             RunbookDeployments deployments,
             FolderRefusals folderRefusals,
-            Inventory inventory) {
+            Inventory inventory,
+            RemovedRunbooks removed) {
         this.folder = folder.isBlank() ? Optional.empty() : Optional.of(FolderFiles.require(folder));
         this.shipped = shipped;
         this.deployments = deployments;
         this.folderRefusals = folderRefusals;
         this.inventory = inventory;
+        this.removed = removed;
     }
 
     /** Returns the ids of the runbooks in the folder, whether they can be deployed or not. */
@@ -152,6 +155,7 @@ final class WatchedFolder {
         FolderRunbooks found = runbooksIn(files);
         Map<String, String> nowSettled = new TreeMap<>();
         List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
+        nowRefused.addAll(found.syntaxErrors());
         boolean complete = true;
         for (FolderRunbook candidate : found.runbooks()) {
             String id = candidate.runbook().id();
@@ -165,6 +169,11 @@ final class WatchedFolder {
                 log.debug("the runbook {} is tried again at the next poll", id, later.why());
             }
         }
+        removed.retireAllBut(id ->
+                found.runbooks().stream().anyMatch(one -> one.runbook().id().equals(id))
+                        || files.contents().values().stream()
+                                .anyMatch(file -> file instanceof FolderFileContent.DecodedText text
+                                        && text.text().contains("process id=\"%s\"".formatted(id))));
         settled = nowSettled;
         refused = nowRefused;
         folderRefusals.replace(DeploymentSource.WATCHED, refused);

@@ -231,6 +231,16 @@ public final class ScriptFiles {
                 "%s exceeds the limit of %s.".formatted(subject, limit.text()), LimitExceededException.REMEDY);
     }
 
+    /** Whether a script of this name is here, with this very text. */
+    public boolean has(String name, String text) {
+        return fileOf(name).isPresent() && !differs(name, text);
+    }
+
+    /** Returns the names of the scripts that a diagram mentions, and of its {@link StackFiles}. */
+    public Stream<String> runBy(String diagram) {
+        return Stream.concat(ScriptNames.mentionedIn(diagram), StackFiles.neededBy(diagram, this));
+    }
+
     /** Returns the names of the scripts here that the diagrams mention, of their {@link StackFiles}, and of the files that those use. */
     public Set<String> neededBy(Collection<String> diagrams) {
         Set<String> needed = new TreeSet<>();
@@ -240,8 +250,7 @@ public final class ScriptFiles {
                 open.add(name);
             }
         };
-        diagrams.stream().flatMap(ScriptNames::mentionedIn).forEach(need);
-        diagrams.stream().flatMap(diagram -> StackFiles.neededBy(diagram, this)).forEach(need);
+        diagrams.stream().flatMap(this::runBy).forEach(need);
         while (!open.isEmpty()) {
             String name = open.remove();
             fileOf(name).map(files::get).filter(file -> !isTooLong(file)).stream()

@@ -28,6 +28,13 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         faults = List.copyOf(faults);
     }
 
+    /** Runs the interpreters of this machine, without running a script. */
+    public List<FolderRefusal> syntaxErrors() {
+        Map<String, String> files = new TreeMap<>();
+        runbooks.forEach(one -> files.putAll(one.runbook().resources()));
+        return LocalSyntax.errors(files);
+    }
+
     /** Finds the runbooks in a folder, given the shipped diagrams, forms and scripts by file name. */
     static FolderRunbooks of(
             FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
@@ -95,6 +102,8 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                 diagrams.putAll(stack.diagrams());
                 forms.putAll(stack.forms());
             }
+            Map<String, String> checks = CheckRunbooks.diagrams(scripts.all(), this::fault);
+            diagrams.putAll(checks);
             Map<String, String> uneditedDiagrams = Map.copyOf(diagrams);
             Map<String, String> uneditedForms = Map.copyOf(forms);
             scripts.ownStacks().forEach(stack -> stack.refusal(folder).ifPresent(faults::add));
@@ -116,6 +125,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                     .filter(runbook -> ids.contains(runbook.id())
                             || names.contains(runbook.id())
                             || made.contains(runbook.id() + ".bpmn")
+                            || checks.containsKey(runbook.id() + ".bpmn")
                             || scripts.describeStackOf(runbook))
                     .map(runbook -> new FolderRunbook(
                             runbook,

@@ -26,14 +26,16 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  * A stack whose runbooks are made from the diagrams in {@code processes/stack} and its own scripts. Pure.
  *
  * @param scripts the file of each script that it has, such as {@code scripts/etcd/drain.sh} for {@code drain}
+ * @param rollingRestart false if {@code stop} and {@code start} are only for a shutdown
  * @param faults why it yields no runbooks; empty if it does
  */
-public record ScriptStack(String name, String title, Map<String, String> scripts, List<String> faults) {
+public record ScriptStack(
+        String name, String title, Map<String, String> scripts, boolean rollingRestart, List<String> faults) {
 
     public static final String DESCRIPTION = "stack.yml";
 
     private static final List<String> REQUIRED = List.of("status", "may-stop", "drain", "return", "healthy");
-    private static final List<String> OPTIONAL = List.of("last", "drained", "close", "open", "stop", "start");
+    private static final List<String> OPTIONAL = List.of("last", "first", "drained", "close", "open", "stop", "start");
     private static final List<String> KNOWN =
             Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
     private static final Pattern DESCRIBED = Pattern.compile(ScriptNames.FOLDER + "([^/]+)/stack\\.yml");
@@ -104,7 +106,8 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
         if (!Stack.isWord(name)) {
             faults.add("The name of its folder is '%s', expected %s.".formatted(name, Stack.EXPECTED));
         }
-        return new ScriptStack(name, description.flatMap(StackFile::title).orElse(name), scripts, faults);
+        StackFile file = description.orElse(StackFile.EMPTY);
+        return new ScriptStack(name, file.title().orElse(name), scripts, file.rollingRestart(), faults);
     }
 
     private static List<String> missing(Set<String> present) {
@@ -115,6 +118,9 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
                         "The script %s is missing. A stack needs %s.".formatted(script, Naming.all(REQUIRED))));
         if (present.contains("close") != present.contains("open")) {
             faults.add("It has only one of the scripts close and open, expected both or neither.");
+        }
+        if (present.contains("first") && !present.contains("start")) {
+            faults.add("It has the script first, but no script start that could go first.");
         }
         return faults;
     }
@@ -140,6 +146,17 @@ public record ScriptStack(String name, String title, Map<String, String> scripts
     /** Whether the diagram has a process of this stack's name, and was not made from its scripts. */
     public boolean isDrawnIn(String diagram) {
         return StackFiles.stacksOf(diagram).anyMatch(name::equals) && !hasMade(diagram);
+    }
+
+    /** Whether it has the scripts for this diagram or form of {@code processes/stack}. */
+    boolean offers(String template) {
+        boolean stopsAndStarts = scripts.containsKey("stop") && scripts.containsKey("start");
+        if (template.matches("STACK-(rolling|service)-restart.*")) {
+            return stopsAndStarts && rollingRestart;
+        }
+        return template.startsWith("STACK-shutdown")
+                ? stopsAndStarts || scripts.containsKey("close")
+                : template.startsWith("STACK-");
     }
 
     /** Returns its diagrams by file name; none if it has faults. */

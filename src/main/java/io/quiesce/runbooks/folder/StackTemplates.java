@@ -2,6 +2,7 @@ package io.quiesce.runbooks.folder;
 
 import io.quiesce.runbooks.files.FileKind;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -33,6 +34,10 @@ final class StackTemplates {
                 diagram -> withoutAbsentScripts(diagram, stack.scripts().keySet()));
     }
 
+    static String diagram(String template) {
+        return Objects.requireNonNull(DIAGRAMS.get(template));
+    }
+
     static Map<String, String> forms(ScriptStack stack) {
         return filled(FORMS, stack, UnaryOperator.identity());
     }
@@ -41,8 +46,7 @@ final class StackTemplates {
             Map<String, String> templates, ScriptStack stack, UnaryOperator<String> fit) {
         Map<String, String> files = new TreeMap<>();
         templates.forEach((file, text) -> {
-            boolean isOffered = stack.scripts().containsKey("close") || !file.startsWith("STACK-shutdown");
-            if (isOffered && stack.faults().isEmpty()) {
+            if (stack.offers(file) && stack.faults().isEmpty()) {
                 files.put(named(file, stack), named(fit.apply(text), stack));
             }
         });

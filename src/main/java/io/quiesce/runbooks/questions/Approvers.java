@@ -1,15 +1,14 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.core.basics.Administrators;
+import io.quiesce.core.basics.Starter;
+import io.quiesce.inventory.ClusterRight;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
-import io.quiesce.record.transcript.Decision;
-import io.quiesce.core.basics.Starter;
-
-import io.quiesce.core.basics.Administrators;
-import io.quiesce.inventory.ClusterRight;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.core.basics.Starter;
-
 import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.Starter;
 import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ClusterRules;

@@ -5,6 +5,7 @@ import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The question of an open task, as one person sees it.
@@ -34,6 +35,20 @@ public record TaskQuestion(
         parts = List.copyOf(parts);
         choices = List.copyOf(choices);
         fields = List.copyOf(fields);
+    }
+
+    /** Returns a copy with one more part and one more choice. */
+    public TaskQuestion with(FormPart part, OfferedChoice choice) {
+        return new TaskQuestion(
+                question,
+                mayAnswer,
+                whyNot,
+                title,
+                Stream.concat(parts.stream(), Stream.of(part)).toList(),
+                Stream.concat(choices.stream(), Stream.of(choice)).toList(),
+                comment,
+                fields,
+                help);
     }
 
     static TaskQuestion of(

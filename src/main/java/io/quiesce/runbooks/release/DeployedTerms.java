@@ -35,6 +35,13 @@ public final class DeployedTerms implements RunbookTerms {
         return diagrams.readForRun(runId).runbook().outline().hasApproval();
     }
 
+    /** Returns why the latest version of an active run's runbook could not run on this cluster. */
+    public Optional<String> refusalOfLatest(String runId, String cluster) {
+        return rules.find(cluster).secondPerson()
+                ? unreleased(diagrams.latestLike(diagrams.versionOf(runId)), cluster)
+                : Optional.empty();
+    }
+
     @Override
     public boolean hasPlan(String runId) {
         return diagrams.readForRun(runId).runbook().outline().hasPreflight();

@@ -152,11 +152,12 @@ public final class EditedRunbooks {
                 .filter(this::isRunbook);
     }
 
-    /** The engine lists a status runbook as not startable, like a phase. */
+    /** The engine lists a status runbook or a check as not startable, like a phase. */
     boolean isRunbook(ProcessDefinition version) {
         return version.isStartableInTasklist()
                 || inventory.clusters().stream()
-                        .anyMatch(cluster -> cluster.stack().isStatusRunbook(version.getKey()));
+                        .anyMatch(cluster -> cluster.stack().isStatusRunbook(version.getKey())
+                                || cluster.stack().isCheckRunbook(version.getKey()));
     }
 
     private Stream<ProcessDefinition> versionsOfActiveRuns() {
@@ -185,8 +186,7 @@ public final class EditedRunbooks {
     /** Returns the clusters and sites that a runbook could run on, and that need a second person. */
     List<String> findGuardedClusters(String runbook) {
         return inventory.clustersAndSites().stream()
-                .filter(cluster ->
-                        cluster.stack().ownsRunbook(runbook) || cluster.stack().isStatusRunbook(runbook))
+                .filter(cluster -> cluster.stack().takesRunbook(runbook))
                 .map(Cluster::name)
                 .filter(cluster -> rules.find(cluster).secondPerson())
                 .toList();

@@ -76,7 +76,7 @@ final class FormRules {
     /** A task without choices needs no form, because Tasklist offers a button to complete it. Nor does a status runbook. */
     private static boolean needsForm(FormUse use) {
         if (!(use.node() instanceof UserTask task)) {
-            return !use.diagram().id().endsWith(Stack.STATUS);
+            return !Stack.onlyReports(use.diagram().id());
         }
         return ExtensionProperty.find(task, "choices").isPresent();
     }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.StepOrder;
@@ -124,7 +125,7 @@ final class SafetyRules {
                 .anyMatch(task -> DrawnQuestion.of(task).isApproval());
         checks = steps.stream().filter(use -> Contents.isCheck(use.task())).toList();
         Path start = effects.start(makesPlan, hasApproval);
-        boolean onlyReports = runbook.id().endsWith("-status") && steps.stream().noneMatch(this::mayChange);
+        boolean onlyReports = Stack.onlyReports(runbook.id()) && steps.stream().noneMatch(this::mayChange);
         Walk.Stops stops = walk.from(runbook, onlyReports ? start.with(Set.of(Gates.ONLY_REPORTS)) : start);
         stops.uncaught().stream()
                 .flatMap(this::failedGates)

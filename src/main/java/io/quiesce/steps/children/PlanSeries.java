@@ -5,7 +5,10 @@ import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.PlanChange;
+import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -17,6 +20,7 @@ import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
+import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.steps.children.SeriesPlan.PlannedTurn;
@@ -81,7 +85,8 @@ record PlanSeries(
         ParentApproval approval,
         SiteTurns siteTurns,
         BatteryPlans battery,
-        RefusedLayouts layouts)
+        RefusedLayouts layouts,
+        NodeMachines machines)
         implements CompositePreflight {
 
     @Override
@@ -162,6 +167,12 @@ record PlanSeries(
         List<PlannedTurn> planned = parts.stream()
                 .map(part -> new PlannedTurn(part.turn(), part.run()))
                 .toList();
+        if (order.tiers() == null) {
+            // the series' own changes, such as its downloads, may reach only the machines of its turns' plans
+            Map<String, NodeMachine> seen = new HashMap<>();
+            parts.forEach(part -> seen.putAll(machines.findSeen(part.run().runId())));
+            machines.save(run.id(), series.cluster(), seen.values());
+        }
         Map<String, String> scripts = new HashMap<>();
         parts.forEach(part -> scripts.putAll(part.scripts()));
         SeriesPlan plan = new SeriesPlan(series.cluster(), order, series.pace(), planned, findings, ofChildren);
@@ -190,7 +201,10 @@ record PlanSeries(
                 lock.cluster(),
                 turns,
                 new SeriesOptions(lock.settings()).patches());
-        PlanView view = PlanView.of(lock, title, MergedSteps.merge(parts), findings);
+        List<PlanRow> steps = MergedSteps.merge(parts).stream()
+                .map(row -> row.ofStep(Step.beanOf(RunSeries.class)))
+                .toList();
+        PlanView view = PlanView.of(lock, title, steps, findings);
         return turns.isEmpty() ? view : view.withOthers(SeriesSentences.order(turns, series.pace()));
     }
 

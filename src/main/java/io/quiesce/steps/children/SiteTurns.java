@@ -1,7 +1,5 @@
 package io.quiesce.steps.children;
 
-import io.quiesce.run.lock.WaitingRuns;
-
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Finding;
@@ -13,6 +11,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Site;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredView;
@@ -131,7 +130,8 @@ record SiteTurns(
         }
         if (!starts.isDeployed(runbook)) {
             // only a note in a scheduled readiness check, where a permanent warning would hide new ones
-            boolean isRoutine = lock.person().equals(Starter.SCHEDULE) && waiting.find(lock.runId()).isEmpty();
+            boolean isRoutine = lock.person().equals(Starter.SCHEDULE)
+                    && waiting.find(lock.runId()).isEmpty();
             FindingSeverity severity = isRoutine ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
             return Optional.of(
                     runbook.equals(cluster.stack().shutdownRunbook())

@@ -157,7 +157,7 @@ record LiveMayStop(
 
     private Failure startReturn(Run run, String step, List<String> nodes, String why) {
         Waits.end(run, WAIT);
-        run.note(Finding.abridged(cannotSpare(nodes, why) + " The run undoes the drain, without a reboot."));
+        run.note(Finding.abridged(cannotSpare(nodes, why) + " The run undoes the drain, and takes nothing down."));
         return Failure.of(ReturnReason.NOT_SPARED, step, cannotSpare(nodes, why))
                 .onNodes(nodes);
     }
@@ -274,7 +274,7 @@ record LiveMayStop(
         return Failure.of(reason, step, cannotSpare(nodes, why))
                 .onNodes(nodes)
                 .withSkipMeaning(
-                        "%s is not taken down. A reboot runbook then starts again what it has stopped there; a stop runbook leaves that stopped."
+                        "%s is not taken down. A reboot or a restart of services then starts again what it has stopped there; a stop runbook leaves that stopped."
                                 .formatted(Naming.firstFew(nodes, MAX_NAMED)));
     }
 

@@ -23,9 +23,6 @@ import org.springframework.stereotype.Component;
 @Component
 record NodeReturn(DeployedDiagram diagrams, SentSteps steps, NodeReboots reboots, RebootDetector boots) {
 
-    private static final Set<String> AFTER_DRAIN =
-            Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
-
     /** False if a person must be asked first, or if the run has changed nothing that it could put back. */
     boolean isDue(Run run, List<String> nodes) {
         List<DrawnAction> actions = diagrams.readForRun(run.id()).actions();
@@ -44,7 +41,8 @@ record NodeReturn(DeployedDiagram diagrams, SentSteps steps, NodeReboots reboots
 
     /** The way back from a refused drain assumes that its command was never sent. That is not so if it has failed and is retried. */
     private static boolean isHalfDrained(DrawnAction refusing, List<DrawnAction> actions, Set<List<String>> changed) {
-        return !AFTER_DRAIN.contains(refusing.bean())
+        return !DrawnDisruption.followsDrain(refusing)
+                && !refusing.bean().equals(SharedSteps.STOP_AGAIN)
                 && actions.stream()
                         .anyMatch(action -> changed.contains(action.path())
                                 && action.property(DrawnDisruption.REPEAT_AFTER_PATCH)

@@ -12,6 +12,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Run;
@@ -97,7 +98,7 @@ record CommandTurns(CommandRetries retries) {
 
         Round take() {
             CommandPace pace = order.pace();
-            List<Target> turn = pace.turn(order.targets(), progress);
+            List<Target> turn = firstAlone(pace.turn(order.targets(), progress));
             if (turn.isEmpty()) {
                 return Round.finished(progress);
             }
@@ -108,6 +109,11 @@ record CommandTurns(CommandRetries retries) {
             Duration waited = Duration.between(progress.since(), run.now());
             boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
             return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
+        }
+
+        private List<Target> firstAlone(List<Target> turn) {
+            String first = ChangeProperties.startsFirst(run) ? run.memory().get(FirstNode.CHOSEN) : "";
+            return names(turn).contains(first) ? List.of(new Target(run.clusterName(), first)) : turn;
         }
 
         /**

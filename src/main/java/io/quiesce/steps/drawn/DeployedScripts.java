@@ -1,5 +1,6 @@
 package io.quiesce.steps.drawn;
 
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPart;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -56,6 +57,9 @@ public final class DeployedScripts {
         passing.removeAll(tolerated);
         variables.put(ScriptEnvironment.TOLERATED, String.join("\n", tolerated));
         variables.put(ScriptEnvironment.PASSING, String.join("\n", passing));
+        if (ChangeProperties.startsFirst(run)) {
+            variables.put(ScriptEnvironment.FIRST, run.memory().get(FirstNode.CHOSEN));
+        }
         if (run.power().isBatteryShutdown()) {
             variables.put(ScriptEnvironment.ON_BATTERY, "yes");
         }

@@ -10,6 +10,7 @@ import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
@@ -19,6 +20,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.planning.RepeatedChecks;
 import io.quiesce.steps.support.PassingWait;
 import io.quiesce.steps.support.RunWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -68,7 +70,7 @@ record DrawnCheck(
             return passingWait.await(run, List.of(made)).orElseGet(Outcome::done);
         }
         try {
-            RecordedCheck now = withoutNotesOnBattery(run, check.get());
+            RecordedCheck now = withoutNotesOnBattery(run, withFirstNode(run, check.get()));
             List<RecordedCheck> accepted = accepted(run, now, approved.orElse(List.of()));
             return warnings.find(run).mayPass(now, now.sameAmong(accepted)) && passingWait.mayWait(run)
                     ? CheckGate.again(run.waited())
@@ -77,6 +79,20 @@ record DrawnCheck(
             return Outcome.failed(
                     Failure.of(INVALID_INPUT, name, refused.sentence()).withSkipMeaning(CheckGate.SKIPPING));
         }
+    }
+
+    /** Remembers the node that starts first, and makes any doubt about it a critical result. */
+    private static RecordedCheck withFirstNode(Run run, RecordedCheck check) {
+        if (!ChangeProperties.startsFirst(run)) {
+            return check;
+        }
+        FirstNode first = FirstNode.among(check.results(), run.cluster().nodeNames());
+        run.memory().set(FirstNode.CHOSEN, first.name());
+        List<CheckResult> results = new ArrayList<>(check.results());
+        if (!first.doubt().isEmpty()) {
+            results.addFirst(CheckResult.of(check.name(), run.clusterName(), CheckStatus.CRITICAL, first.doubt()));
+        }
+        return check.withResults(results);
     }
 
     private RecordedCheck withoutNotesOnBattery(Run run, RecordedCheck check) {

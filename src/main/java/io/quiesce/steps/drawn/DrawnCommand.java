@@ -40,6 +40,7 @@ public final class DrawnCommand {
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final HookGate hookGate;
+    private final RepeatedWaits waits;
 
     DrawnCommand(
             CommandTurns turns,
@@ -47,13 +48,15 @@ public final class DrawnCommand {
             MayStop mayStop,
             DeployedDiagram diagrams,
             SentSteps steps,
-            HookGate hookGate) {
+            HookGate hookGate,
+            RepeatedWaits waits) {
         this.turns = turns;
         this.scripts = scripts;
         this.mayStop = mayStop;
         this.diagrams = diagrams;
         this.steps = steps;
         this.hookGate = hookGate;
+        this.waits = waits;
     }
 
     /**
@@ -61,7 +64,13 @@ public final class DrawnCommand {
      * @param variable maps the name of the answer to the process variable that gets it
      */
     Outcome run(Run run, String bean, UnaryOperator<String> variable) {
-        return askUnlessBegun(run, Step.nameOf(RunCommand.class), disrupted(run))
+        String step = Step.nameOf(RunCommand.class);
+        Optional<DrawnAction> marked = disruption(run);
+        List<Target> going = marked.map(action -> disrupted(run, action)).orElse(List.of());
+        return marked.filter(action -> DrawnDisruption.followsDrain(action) && !hasBegun(run))
+                .flatMap(_ ->
+                        waits.awaitFailedDrain(run, Target.names(going)).or(() -> mayStop.awaitDrain(run, step, going)))
+                .or(() -> askUnlessBegun(run, step, going))
                 .orElseGet(() -> send(run, bean, variable, () -> run.requirePlanned(bean)));
     }
 
@@ -83,21 +92,19 @@ public final class DrawnCommand {
                         () -> run.requirePlanned(SharedSteps.STOP_AGAIN)));
     }
 
-    /** Returns the nodes that the property {@code disrupts} of the step names. */
-    private List<Target> disrupted(Run run) {
-        List<DrawnAction> marked = diagrams.readForRun(run.id()).actions().stream()
+    /** Returns the step as it is drawn, if it has the property {@code disrupts}. */
+    private Optional<DrawnAction> disruption(Run run) {
+        return diagrams.readForRun(run.id()).actions().stream()
                 .filter(action -> action.element().equals(run.step()))
-                .filter(action -> DrawnDisruption.selectorOf(action).isPresent())
-                .toList();
-        if (marked.isEmpty()) {
-            return List.of();
-        }
+                .filter(DrawnDisruption::isMarked)
+                .filter(action -> action.path().equals(steps.pathOf(run.workId())))
+                .findFirst();
+    }
+
+    private static List<Target> disrupted(Run run, DrawnAction action) {
         RunScope scope = RunScope.of(run);
         String command = run.inputs().getOrDefault("command", "").strip();
-        List<String> path = steps.pathOf(run.workId());
-        return marked.stream()
-                .filter(action -> action.path().equals(path))
-                .flatMap(action -> DrawnDisruption.selectorOf(action).stream())
+        return DrawnDisruption.selectorOf(action).stream()
                 .flatMap(selector -> scope.targets(scope.remainingNodes(selector)).stream())
                 .filter(target -> !RebootSettings.isHook(command)
                         || scope.cluster()

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 public final class RepeatedWaits {
 
     private static final String WAIT = "waits before the reboot";
-    private static final String SKIPPING = "These nodes are not rebooted. The run continues.";
+    private static final String SKIPPING = "These nodes are not taken down. The run continues.";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
@@ -122,8 +122,7 @@ public final class RepeatedWaits {
             return Outcome.failed(Failure.of(
                     StepFailureReason.TIMED_OUT,
                     wait.name(),
-                    "Before the reboot, the wait has not ended within %s. %s"
-                            .formatted(Durations.text(limit), sentence)));
+                    "The wait for the drain has not ended within %s. %s".formatted(Durations.text(limit), sentence)));
         }
         Waits.show(run, WAIT, List.of(sentence.replaceFirst("\\.$", "")));
         return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));

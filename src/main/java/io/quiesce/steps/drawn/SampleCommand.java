@@ -141,7 +141,7 @@ record SampleCommand(Drains drains, DeployedScripts deployed, FailedDrains faile
         return sample(run, DrawnChanges.nodesToPassOver(run), (unit, left, rows, sentence, isHopeless) -> {
             Outcome polled = drains.recordPoll(run, unit, left, rows, sentence, isHopeless);
             if (isHopeless && failedDrains.deferToReboot(run)) {
-                run.note("The drain has failed, so the reboot is held back. " + sentence);
+                run.note("The drain has failed, so the node is not taken down. " + sentence);
                 return Outcome.done(Map.of("drained", true));
             }
             return polled;

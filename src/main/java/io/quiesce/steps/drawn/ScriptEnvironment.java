@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 final class ScriptEnvironment {
 
     static final String NODE = "QUIESCE_NODE";
+    static final String FIRST = "QUIESCE_FIRST";
     static final String GO_ON = "QUIESCE_GO_ON";
     static final String ON_BATTERY = "QUIESCE_ON_BATTERY";
     static final String TOLERATED = "QUIESCE_TOLERATED";

@@ -1,7 +1,5 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.runbooks.questions.Approvers;
-
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.Plans;
@@ -9,6 +7,7 @@ import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
+import io.quiesce.runbooks.questions.Approvers;
 import java.time.Duration;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngineException;
@@ -38,7 +37,9 @@ record EndMissedRun(TimedStart timed, Plans plans, Approvers approvers) implemen
     private String why(WaitingRun waiting) {
         String late = StartWindow.tooLate(waiting.missedAt());
         if (!approvers.requester(waiting.lock()).equals(waiting.lock().person())
-                && plans.find(waiting.lock().runId()).flatMap(StoredPlan::lastAgreed).isEmpty()) {
+                && plans.find(waiting.lock().runId())
+                        .flatMap(StoredPlan::lastAgreed)
+                        .isEmpty()) {
             return late + " No second person approved its plan.";
         }
         if (plans.find(waiting.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {

@@ -51,7 +51,9 @@ public final class KnownRunbooks implements Originals {
 
     @Override
     public Optional<String> findOriginal(String runbook) {
-        return runbook.equals(Stack.GENERIC_STATUS) || isOfStackWithoutSupport(runbook)
+        return runbook.equals(Stack.GENERIC_STATUS)
+                        || runbook.startsWith(Stack.CHECKS)
+                        || isOfStackWithoutSupport(runbook)
                 ? Optional.of(runbook)
                 : Originals.super.findOriginal(runbook);
     }

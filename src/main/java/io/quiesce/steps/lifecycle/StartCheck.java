@@ -4,6 +4,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
+import io.quiesce.inventory.Stack;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.WaitingRun;
@@ -61,6 +62,9 @@ record StartCheck(
         further.keySet().removeAll(ofSteps.keySet());
         Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
         builtIn.keySet().removeAll(further.keySet());
+        if (runbook.startsWith(Stack.CHECKS)) {
+            builtIn.putIfAbsent("reason", "Check on request");
+        }
         Optional<TimeWindow> window = takeWindow(builtIn, ofSteps.containsKey(SeriesOptions.NOT_AFTER));
         StartVariables start = runbooks.checkStart(runbook, builtIn, ofSteps);
         Optional<String> refusal = refusal(runbook, start, conditions)
@@ -128,6 +132,9 @@ record StartCheck(
         if (inventory.require(start.cluster()).stack().isStatusRunbook(runbook)) {
             return Optional.of(ReadOnlyRun.Kind.STATUS);
         }
+        if (inventory.require(start.cluster()).stack().isCheckRunbook(runbook)) {
+            return Optional.of(ReadOnlyRun.Kind.CHECK);
+        }
         return start.planOnly() ? Optional.of(ReadOnlyRun.Kind.PLAN_ONLY) : Optional.empty();
     }
 
@@ -140,7 +147,7 @@ record StartCheck(
             return Optional.of("There is no cluster '%s'; the inventory has %s.".formatted(start.cluster(), clusters));
         }
         Cluster cluster = inventory.require(start.cluster());
-        if (!cluster.stack().ownsRunbook(runbook) && !cluster.stack().isStatusRunbook(runbook)) {
+        if (!cluster.stack().takesRunbook(runbook)) {
             return Optional.of("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
                     .formatted(cluster.name(), cluster.stack().id(), runbook));
         }

@@ -11,6 +11,7 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.applications.RunningApplications;
@@ -175,7 +176,11 @@ public final class HostCheck {
         findings.addAll(machines.saveAndLock(
                 run, scope, up.values().stream().map(InspectedHost::seen).toList()));
         battery.checkBoots(run, up.keySet());
-        findings.addAll(HostTools.lacking(run, scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), readings));
+        List<Target> working = scope.leaveOut().remainingTargets(List.copyOf(up.keySet()));
+        findings.addAll(HostTools.lacking(run, working, readings));
+        ScriptFiles shipped =
+                diagrams.readForRun(run.id()).runbook().stackFiles().shipped();
+        findings.addAll(HostSyntax.errors(run, working, programs, shipped, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
         recent.noteAnswering(run, up.keySet());
         findings.addAll(RunningApplications.findings(

@@ -26,6 +26,7 @@ public enum HostCode implements FindingCode {
             "It cannot be shut down, since commands do not run as root there. Set sudo: true in the inventory."),
     CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
     PROGRAMS_SEEM_MISSING("Programs that the runbook calls seem to be missing: {programs}.", "programs"),
+    SYNTAX_ERROR("The script {script} has a syntax error: {message}", "script", "message"),
     INTERPRETER_MISSING(
             "The interpreter {interpreter} is missing. Install it, for these scripts: {scripts}.",
             "interpreter",

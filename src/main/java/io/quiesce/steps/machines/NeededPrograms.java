@@ -8,6 +8,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,7 @@ final class NeededPrograms {
 
     private final Map<String, Set<String>> byNode = new TreeMap<>();
 
-    /** The names of the scripts, by node and interpreter. */
-    private final Map<List<String>, Set<String>> scripts = new HashMap<>();
+    private final Map<String, Set<Script>> scripts = new HashMap<>();
 
     NeededPrograms(List<DrawnAction> actions, RunScope scope) {
         for (DrawnAction action : actions) {
@@ -42,8 +42,8 @@ final class NeededPrograms {
             String interpreter = one.interpreter().get(0);
             programs.remove(one.name());
             programs.add(interpreter);
-            nodes.forEach(node -> scripts.computeIfAbsent(List.of(node, interpreter), any -> new TreeSet<>())
-                    .add(one.name()));
+            nodes.forEach(node ->
+                    scripts.computeIfAbsent(node, _ -> new LinkedHashSet<>()).add(one));
         });
         if (!programs.isEmpty()) {
             nodes.forEach(
@@ -55,16 +55,24 @@ final class NeededPrograms {
         return byNode;
     }
 
+    Set<Script> scriptsOn(String node) {
+        return scripts.getOrDefault(node, Set.of());
+    }
+
     /** A missing interpreter blocks. Any other program is guessed from the words of a line, so it only gets a note. */
     List<Finding> findings(String node, List<String> missing) {
         List<Finding> findings = new ArrayList<>();
         List<String> guessed = new ArrayList<>();
         for (String program : missing) {
-            Set<String> users = scripts.get(List.of(node, program));
-            if (users == null) {
+            List<String> users = scriptsOn(node).stream()
+                    .filter(script -> script.interpreter().getFirst().equals(program))
+                    .map(Script::name)
+                    .sorted()
+                    .toList();
+            if (users.isEmpty()) {
                 guessed.add(program);
             } else {
-                findings.add(Finding.blocks(node, HostCode.INTERPRETER_MISSING, program, List.copyOf(users)));
+                findings.add(Finding.blocks(node, HostCode.INTERPRETER_MISSING, program, users));
             }
         }
         if (!guessed.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.quiesce.steps.machines;
 
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.step.Run;
@@ -26,7 +27,7 @@ public final class StackPackages {
         List<String> removable = run.findPlan().filter(plan -> plan.approvedBy() != null).stream()
                 .flatMap(plan -> plan.findings().stream())
                 .filter(finding -> PatchCode.REMOVES.id().equals(finding.code())
-                        && finding.subject().equals(node))
+                        && NodeSelector.namesIn(finding.subject()).contains(node))
                 .flatMap(finding -> finding.values().getOrDefault("package", List.of()).stream())
                 .toList();
         return new Patch.Limits(findPatterns(run), removable);

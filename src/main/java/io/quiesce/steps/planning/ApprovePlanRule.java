@@ -1,16 +1,15 @@
 package io.quiesce.steps.planning;
 
-import io.quiesce.runbooks.questions.Approvers;
-import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.core.basics.Starter;
-
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.runbooks.questions.Approvers;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
@@ -19,7 +18,8 @@ import org.springframework.stereotype.Component;
 
 /** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
 @Component
-record ApprovePlanRule(Plans plans, NodeMachines machines, ClusterLocks locks, ClusterRules rules, Approvers approvers) implements DecisionRule {
+record ApprovePlanRule(Plans plans, NodeMachines machines, ClusterLocks locks, ClusterRules rules, Approvers approvers)
+        implements DecisionRule {
 
     private static final String APPROVE = "approve";
     private static final int NAMED = 5;

@@ -1,13 +1,12 @@
 package io.quiesce.steps.planning;
 
-import java.util.function.Function;
-
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Lets {@link RenewOldPlan} hold a {@link WaitingRun} until its start time and take its cluster lock. */
 public interface LateStart {

@@ -11,6 +11,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.steps.support.RebootOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -38,12 +39,8 @@ record AskIfRebootIsDue(NodeReboots reboots, SentCommands commands) implements S
             return due(true);
         }
         List<String> nodes = NodeSelector.namesIn(named);
-        List<Target> targets = Target.listOf(run.cluster().name(), nodes);
         boolean patches = RebootOption.PATCH.isOn(settings);
-        // a node with open changes counts as due, because the reboot path also returns it to service
-        if (!run.openChanges().onNodes(nodes).isEmpty()
-                || (patches && !targets.stream().allMatch(target -> isUpToDate(run, target)))
-                || !RebootNeeded.notNeeded(run, targets).containsAll(nodes)) {
+        if (!idle(run, nodes).containsAll(nodes)) {
             return due(true);
         }
         for (String node : nodes) {
@@ -54,6 +51,23 @@ record AskIfRebootIsDue(NodeReboots reboots, SentCommands commands) implements S
         // close the records, so that a diagram that continues to the reboot anyway checks again
         reboots.close(run.id(), nodes, run.workId());
         return due(false);
+    }
+
+    /** Returns the nodes that need neither a patch nor a reboot. One with open changes needs its turn to undo them. */
+    List<String> idle(Run run, List<String> nodes) {
+        List<String> whole = new ArrayList<>(nodes);
+        run.openChanges().onNodes(nodes).forEach(change -> whole.remove(change.node()));
+        boolean patches = RebootOption.PATCH.isOn(run.lock().settings());
+        List<Target> upToDate = new ArrayList<>();
+        run.nodes(Target.listOf(run.clusterName(), whole))
+                .ifAny()
+                .ask(target -> !patches || isUpToDate(run, target))
+                .forEach((target, isUpToDate) -> {
+                    if (isUpToDate) {
+                        upToDate.add(target);
+                    }
+                });
+        return RebootNeeded.notNeeded(run, upToDate);
     }
 
     /** Only the package lists that this run's download has fetched can show that. */

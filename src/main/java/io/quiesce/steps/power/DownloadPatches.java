@@ -38,18 +38,26 @@ import org.springframework.stereotype.Component;
         name = "Download packages",
         keywords = {"update", "upgrade", "fetch", "mirror"},
         internal = true,
-        text = "Fetches the package lists and the packages on the chosen nodes that have patch: auto, if the run was"
-                + " started with patch. It fails if the patch would change a package of the stack, remove one without approval, or run out of space."
-                + " The nodes stay in service.",
+        text =
+                "Fetches the package lists and the packages on the chosen nodes that have patch: auto, if the run was"
+                        + " started with patch. It fails if the patch would change a package of the stack, remove one without approval, or run out of space."
+                        + " The nodes stay in service. A series downloads only for the nodes that await their turn, some at a time.",
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true)
 @Component
 record DownloadPatches(
-        SentChanges changes, SentCommands commands, BlockerWait blockers, StackPackages packages, SeriesTurn turn)
+        SentChanges changes,
+        SentCommands commands,
+        BlockerWait blockers,
+        StackPackages packages,
+        SeriesTurn turn,
+        SeriesDownloads series)
         implements Step {
     private static final String SKIPPING =
             "The run drains these nodes anyway. The patch then downloads what it needs without checking the space, and may fail for the same reason.";
+    private static final String SKIPPING_IN_SERIES =
+            "The series begins. Each host that has not downloaded tries that at its turn, before its drain.";
 
     @Override
     public Outcome run(Run run) {
@@ -69,17 +77,28 @@ record DownloadPatches(
                         latest.filter(SentChange::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 open.stream().filter(target -> !sent.containsKey(target)).toList();
-        Optional<Outcome> busy =
-                blockers.outcome(run, name(), blockers.busy(run, due, BlockerProbe::findPackageManagers), SKIPPING);
+        List<Target> next = series.next(run, due, sent.values());
+        Optional<Outcome> busy = blockers.outcome(
+                run, name(), blockers.busy(run, next, BlockerProbe::findPackageManagers), skipping(run));
         if (busy.isPresent()) {
             return busy.get();
         }
-        sent.putAll(run.nodes(due).ifAny().ask(target -> changes.start(run, target, command(run, target))));
-        return judge(run, sent);
+        sent.putAll(run.nodes(next).ifAny().ask(target -> changes.start(run, target, command(run, target))));
+        Outcome outcome = judge(run, sent);
+        return outcome instanceof Outcome.Done && !next.isEmpty() && next.size() < due.size()
+                ? Outcome.again(Duration.ZERO)
+                : outcome;
+    }
+
+    private String skipping(Run run) {
+        return series.isSeries(run) ? SKIPPING_IN_SERIES : SKIPPING;
     }
 
     private Command command(Run run, Target target) {
-        return Patch.download(packages.findLimits(run, target.node()), timeout(run, target));
+        return Patch.download(
+                packages.findLimits(run, target.node()),
+                timeout(run, target),
+                series.hasFreshLists(run, target.node()));
     }
 
     private static Duration timeout(Run run, Target target) {
@@ -111,7 +130,7 @@ record DownloadPatches(
                 ? Outcome.again(Pauses.forPolledChange(run.waited()))
                 : problems.outcome(
                                 name(),
-                                SKIPPING,
+                                skipping(run),
                                 failure -> failure.withCommand(RebootSettings.AUTO, String.join("\n", outputs)))
                         .orElseGet(Outcome::done);
     }

@@ -12,6 +12,8 @@ import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramCode;
@@ -42,7 +44,8 @@ record DiagramActions(
         RunbookVersions versions,
         WaitingRuns waiting,
         StatusChecks status,
-        OpenChanges changes)
+        OpenChanges changes,
+        SeriesStore series)
         implements DrawnActions {
 
     @Override
@@ -73,13 +76,28 @@ record DiagramActions(
         }
         List<DrawnRow> rows = withStatus(plan.rows(), actions, sentSteps.findByRun(runId));
         return new DrawnPlan(
-                ShippedDifferences.marked(rows, shipped),
+                downloadingForTurns(runId, ShippedDifferences.marked(rows, shipped)),
                 findings,
                 plan.scripts(),
                 plan.idle(),
                 plan.javaSteps(),
                 versions.digest(diagrams.versionOf(runId)),
                 runbook.sequence());
+    }
+
+    /** A series downloads only for the nodes that get a turn. */
+    private List<DrawnRow> downloadingForTurns(String runId, List<DrawnRow> rows) {
+        return series.find(runId)
+                .map(Series::nodesLeft)
+                .map(nodes -> rows.stream()
+                        .map(row -> isDownload(row) ? row.onlyOn(nodes) : row)
+                        .filter(row -> !isDownload(row) || !row.nodes().isEmpty())
+                        .toList())
+                .orElse(rows);
+    }
+
+    private static boolean isDownload(DrawnRow row) {
+        return row.permit() != null && row.permit().step().bean().equals(SharedSteps.DOWNLOAD_PATCHES);
     }
 
     private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAction> actions, SentPaths sent) {

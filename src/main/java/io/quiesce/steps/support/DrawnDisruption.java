@@ -14,6 +14,8 @@ public final class DrawnDisruption {
     /** The property by which a drawn change names the nodes that it takes out of service. */
     private static final String DISRUPTS = "disrupts";
 
+    private static final String STOPS_SERVICES = "stopsServices";
+
     public static final String REPEAT_AFTER_PATCH = "repeatAfterPatch";
 
     private static final Set<String> REBOOTING = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
@@ -33,9 +35,17 @@ public final class DrawnDisruption {
         return action.property(DISRUPTS).isPresent();
     }
 
-    /** Whether any of the steps patches or reboots a node. */
+    /** Whether any of the steps patches or reboots a node, or proves the restart of its services. */
     public static boolean reboots(List<DrawnAction> actions) {
-        return actions.stream().anyMatch(action -> REBOOTING.contains(action.bean()));
+        return actions.stream()
+                .anyMatch(action ->
+                        REBOOTING.contains(action.bean()) || action.bean().equals(SharedSteps.PROVE_RESTART));
+    }
+
+    /** Whether the step is what a node is drained for: its patch, its reboot, or the stop of its services. */
+    public static boolean followsDrain(DrawnAction action) {
+        return REBOOTING.contains(action.bean())
+                || action.property(STOPS_SERVICES).equals(Optional.of("true"));
     }
 
     /** Returns the change to repeat after a patch: the last one before this step with {@code repeatAfterPatch}. */
@@ -47,14 +57,14 @@ public final class DrawnDisruption {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Whether the step after this one is always the patch or the reboot. */
+    /** Whether the step after this one always {@linkplain #followsDrain follows a drain}. */
     public static boolean leadsToReboot(List<String> path, List<DrawnAction> actions) {
         List<DrawnAction> pair = actions.stream()
                 .dropWhile(action -> !action.path().equals(path))
                 .limit(2)
                 .toList();
         return pair.size() == 2
-                && REBOOTING.contains(pair.get(1).bean())
+                && followsDrain(pair.get(1))
                 && pair.get(0)
                         .placement()
                         .when()

@@ -1,17 +1,16 @@
 package io.quiesce.web.control;
 
-import java.time.Clock;
-import io.quiesce.steps.lifecycle.TimeWindow;
-
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.row.RunState;
+import io.quiesce.steps.lifecycle.TimeWindow;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunQuery;
 import io.quiesce.web.history.RunSearch;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.visitor.Visitor;
+import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;

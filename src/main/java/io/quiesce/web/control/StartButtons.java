@@ -45,7 +45,7 @@ public final class StartButtons {
         Cluster cluster =
                 inventory.clusterOrSite(clusterName).orElseThrow(() -> RequestRefused.unknown("cluster", clusterName));
         List<StartableRunbook> ofStack = runbooks.stream()
-                .filter(each -> cluster.stack().ownsRunbook(each.key()))
+                .filter(each -> cluster.stack().takesRunbook(each.key()))
                 .toList();
         StartableRunbook runbook = find(remedy.runbook(), ofStack)
                 .orElseThrow(() -> notOneOf(

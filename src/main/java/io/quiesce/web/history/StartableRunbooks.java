@@ -1,6 +1,8 @@
 package io.quiesce.web.history;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
@@ -31,9 +33,9 @@ public final class StartableRunbooks {
 
     private static final String LATEST = """
             select id, process, coalesce(name, process) from %1$s d
-            where is_startable and tenant is null and (process, version) in
+            where (is_startable or (is_active and process like '%2$s%%')) and tenant is null and (process, version) in
                 (select process, max(version) from %1$s o where tenant is null group by process)
-            order by id""".formatted(EngineViews.DEFINITIONS);
+            order by id""".formatted(EngineViews.DEFINITIONS, Stack.CHECKS);
 
     private record Definition(String id, String key, String name) {}
 
@@ -58,6 +60,13 @@ public final class StartableRunbooks {
                         .map(definition -> byDefinition.computeIfAbsent(definition.id(), any -> runbook(definition)))
                         .sorted(Comparator.comparing(StartableRunbook::name))
                         .toList());
+    }
+
+    /** Returns the checks of {@code scripts/checks/}, which run on any cluster. */
+    public List<StartableRunbook> checks(Cluster cluster) {
+        return runbooks().stream()
+                .filter(runbook -> cluster.stack().isCheckRunbook(runbook.key()))
+                .toList();
     }
 
     private List<Definition> definitions() {

@@ -41,6 +41,7 @@ public final class RunQuestions {
     private final ClusterLocks locks;
     private final QuestionContexts questionContexts;
     private final SeriesField seriesField;
+    private final NewerScripts newerScripts;
 
     RunQuestions(
             ActivityQueries activityQueries,
@@ -52,7 +53,9 @@ public final class RunQuestions {
             ClusterPrivileges privileges,
             ClusterLocks locks,
             QuestionContexts questionContexts,
-            SeriesField seriesField) {
+            SeriesField seriesField,
+            NewerScripts newerScripts) {
+        this.newerScripts = newerScripts;
         this.seriesField = seriesField;
         this.questionContexts = questionContexts;
         this.activityQueries = activityQueries;
@@ -98,6 +101,7 @@ public final class RunQuestions {
                     .toList();
             questions
                     .findByTask(task.id(), visitor.person(), visitor.groups())
+                    .map(question -> newerScripts.addTo(question, runId, visitor))
                     .ifPresent(question -> open.add(new OpenQuestion(
                             runId,
                             node,
@@ -122,6 +126,12 @@ public final class RunQuestions {
             String runId, String taskId, Optional<String> plan, Map<String, @Nullable Object> answer, Visitor visitor) {
         String asking = requireTaskOf(runId, taskId);
         plan.ifPresent(read -> requireSamePlan(taskId, read));
+        if (NewerScripts.REPLAN.equals(answer.get("decision"))
+                && requireOpen(runId, taskId, visitor).choices().stream()
+                        .anyMatch(choice -> choice.value().equals(NewerScripts.REPLAN))) {
+            newerScripts.replan(asking, visitor);
+            return;
+        }
         Optional<FormField> offered = Optional.ofNullable(answer.get(SeriesField.KEY))
                 .map(any -> requireOpen(runId, taskId, visitor).skipField());
         if (offered.isPresent()) {

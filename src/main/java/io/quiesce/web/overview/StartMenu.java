@@ -2,7 +2,6 @@ package io.quiesce.web.overview;
 
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.ClusterState.Service;
-import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.StartableRunbook;
@@ -55,9 +54,7 @@ record StartMenu(List<StartableRunbook> possible, List<NotNow> notNow) {
         if (runbook.needsNodes() || waysBack(runbook).findAny().isPresent()) {
             return whyOff(cluster, now);
         }
-        boolean bringsBack = own.stream()
-                .flatMap(StartMenu::waysBack)
-                .anyMatch(back -> Originals.isOriginalOrCopy(runbook.key(), back));
+        boolean bringsBack = own.stream().flatMap(StartMenu::waysBack).anyMatch(runbook.key()::equals);
         boolean isWhole = cluster.state().is(Service.SERVES_DATA)
                 && cluster.hosts().count(NodePresence.UP)
                         == cluster.hosts().all().size();

@@ -1,12 +1,12 @@
 package io.quiesce.web.pages;
 
 import io.quiesce.automation.status.MaintenanceWindows;
-
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.lock.Holds;
 import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.overview.Overview;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
@@ -17,7 +17,13 @@ import org.springframework.web.bind.annotation.PathVariable;
 
 /** The page of one cluster. It shows stored results, and contacts no host. */
 @Controller
-record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds, MaintenanceWindows windows) {
+record ClusterPage(
+        Inventory inventory,
+        Overview overview,
+        ClusterPrivileges privileges,
+        Holds holds,
+        MaintenanceWindows windows,
+        StartableRunbooks startable) {
 
     /** A run may name a site as its cluster. A site has no state of its own, so its link leads to the front page. */
     @GetMapping("/clusters/{name}")
@@ -30,6 +36,7 @@ record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges pri
         model.addAttribute("privileges", privileges);
         model.addAttribute("hold", holds.findAll().get(name));
         model.addAttribute("windows", windows.findNext());
+        model.addAttribute("ownChecks", startable.checks(cluster));
         model.addAttribute("mayAudit", visitor.has(Privilege.SEE_AUDIT));
         return "cluster";
     }

@@ -1,11 +1,10 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.automation.status.MaintenanceWindows;
-
 import io.quiesce.automation.notifications.MissingAddresses;
 import io.quiesce.automation.powerfailure.Approvals;
 import io.quiesce.automation.powerfailure.Outlooks;
 import io.quiesce.automation.powerfailure.PowerFailures;
+import io.quiesce.automation.status.MaintenanceWindows;
 import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.run.lock.Holds;
 import io.quiesce.runbooks.deploy.FolderRefusals;

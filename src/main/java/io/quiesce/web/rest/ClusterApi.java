@@ -1,14 +1,13 @@
 package io.quiesce.web.rest;
 
-import io.quiesce.automation.status.MaintenanceWindows;
-import io.quiesce.core.api.NextWindow;
-
 import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.MaintenanceWindows;
 import io.quiesce.core.api.Check;
 import io.quiesce.core.api.ClusterEntry;
 import io.quiesce.core.api.HoldEntry;
 import io.quiesce.core.api.HoldRequest;
 import io.quiesce.core.api.LiftRequest;
+import io.quiesce.core.api.NextWindow;
 import io.quiesce.core.api.Remedy;
 import io.quiesce.core.api.Routes;
 import io.quiesce.core.facts.CheckResult;
@@ -43,7 +42,13 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The state of clusters, and their holds. */
 @RestController
-record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows, MaintenanceWindows windows) {
+record ClusterApi(
+        Inventory inventory,
+        ClusterStatus status,
+        Holds holds,
+        HoldRequests holdRequests,
+        ClusterRows rows,
+        MaintenanceWindows windows) {
 
     @Operation(summary = "List the clusters with their last known state. Contacts no host.")
     @GetMapping(Routes.CLUSTERS)

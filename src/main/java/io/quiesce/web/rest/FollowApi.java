@@ -9,6 +9,8 @@ import io.quiesce.core.api.Routes;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunPage;
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.results.ResultRow;
+import io.quiesce.record.results.StepResults;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.history.RunQuery;
@@ -46,6 +48,7 @@ record FollowApi(
         WholePlans plans,
         RunAbort aborts,
         LastDurations durations,
+        StepResults results,
         ZoneId zone) {
 
     @Operation(
@@ -100,7 +103,12 @@ record FollowApi(
         }
         LiveRun live = reader.read(meant.isEmpty() ? runId : meant.get(0), 0, null)
                 .orElseThrow(() -> RequestRefused.unknown("run", runId));
-        return RunBodies.detail(entries.toEntry(live.run()), live);
+        List<ResultRow> answers = live.results().stream()
+                .filter(result -> result.kind().equals(RunDetail.Answer.KIND))
+                .flatMap(result -> results.find(live.run().id(), result.no()).stream())
+                .flatMap(result -> result.rows().stream())
+                .toList();
+        return RunBodies.detail(entries.toEntry(live.run()), live, answers);
     }
 
     @Operation(summary = "Read the latest plan of a run. The answer is 404 while there is none.")

@@ -9,6 +9,7 @@ import io.quiesce.core.api.RunDetail.Turn;
 import io.quiesce.core.api.RunEntry;
 import io.quiesce.core.api.RunStatus;
 import io.quiesce.core.facts.Caution;
+import io.quiesce.record.results.ResultRow;
 import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.history.NextRunbook;
@@ -66,7 +67,7 @@ final class RunBodies {
         return next != null && todo.endsWith(":") ? "%s run %s.".formatted(todo, next.key()) : todo;
     }
 
-    static RunDetail detail(RunEntry entry, LiveRun live) {
+    static RunDetail detail(RunEntry entry, LiveRun live, List<ResultRow> answers) {
         RunSummary summary = live.answer();
         return new RunDetail(
                 entry,
@@ -105,7 +106,11 @@ final class RunBodies {
                 live.run().isActive() ? progress(live).orElse(null) : null,
                 nodes(live.nodes()),
                 Optional.ofNullable(live.series()).map(RunBodies::series).orElse(null),
-                live.finalCheck());
+                live.finalCheck(),
+                answers.stream()
+                        .map(row -> new RunDetail.Answer(
+                                row.node(), row.cell("status").toLowerCase(Locale.ROOT), row.cell("answer")))
+                        .toList());
     }
 
     private static RunDetail.OpenChange openChange(ShownChange change) {

@@ -55,7 +55,7 @@ record StartApi(
     List<RunbookEntry> listRunbooks(@PathVariable String cluster) {
         Cluster found = inventory.clusterOrSite(cluster).orElseThrow(() -> RequestRefused.unknown("cluster", cluster));
         return startable.runbooks().stream()
-                .filter(runbook -> found.stack().ownsRunbook(runbook.key()))
+                .filter(runbook -> found.stack().takesRunbook(runbook.key()))
                 .map(runbook -> new RunbookEntry(
                         runbook.key(),
                         runbook.name(),

@@ -72,7 +72,7 @@ class PackagesTest {
 
         CommandResult result = hosts.run(
                 new Target("hosts-lab", "db-1"),
-                Patch.download(new Patch.Limits(List.of(), List.of()), Duration.ofMinutes(1)));
+                Patch.download(new Patch.Limits(List.of(), List.of()), Duration.ofMinutes(1), false));
 
         assertThat(result).isInstanceOfSatisfying(CommandResult.Exited.class, exited -> {
             assertThat(exited.err().text()).isEmpty();

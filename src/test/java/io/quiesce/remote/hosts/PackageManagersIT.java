@@ -63,7 +63,7 @@ class PackageManagersIT {
     }
 
     private Exited download() {
-        return (Exited) host.run(NODE, Patch.download(limits, TIMEOUT));
+        return (Exited) host.run(NODE, Patch.download(limits, TIMEOUT, false));
     }
 
     private Exited patch(boolean isDownloaded) {

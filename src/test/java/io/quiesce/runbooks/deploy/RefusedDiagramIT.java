@@ -53,6 +53,9 @@ class RefusedDiagramIT {
     private ShippedStacks stacks;
 
     @Autowired
+    private RemovedRunbooks removed;
+
+    @Autowired
     RepositoryService repository;
 
     @Autowired
@@ -213,7 +216,7 @@ class RefusedDiagramIT {
         ShippedFiles files = new ShippedFiles(folder.resolve("processes"), folder.resolve("forms"));
         FolderRefusals folderRefusals = new FolderRefusals();
         Inventory none = new Inventory(List.of());
-        WatchedFolder noFolder = new WatchedFolder("", files, deployments, folderRefusals, none);
+        WatchedFolder noFolder = new WatchedFolder("", files, deployments, folderRefusals, none, removed);
         new RunbookDeployer(files, noFolder, deployments, folderRefusals, none, stacks).deployAll();
 
         assertThat(active(RUNBOOK).getId()).isEqualTo(before.getId());

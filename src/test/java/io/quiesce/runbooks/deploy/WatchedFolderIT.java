@@ -80,6 +80,9 @@ class WatchedFolderIT {
     private ShippedStacks stacks;
 
     @Autowired
+    private RemovedRunbooks removed;
+
+    @Autowired
     RepositoryService repository;
 
     @Autowired
@@ -316,8 +319,8 @@ class WatchedFolderIT {
             repository.deleteDeployment(each.getDeploymentId(), true);
         }
         write(folder, ASSESS + ".bpmn", text(ASSESS).replace("${assessRecovery}", "${assesRecovery}"));
-        WatchedFolder look =
-                new WatchedFolder(folder.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()));
+        WatchedFolder look = new WatchedFolder(
+                folder.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()), removed);
 
         new RunbookDeployer(shipped, look, deployments, folderRefusals, new Inventory(List.of()), stacks).deployAll();
         assertThat(active(ASSESS).getName()).isEqualTo("Veritas: assess an unclean leave");
@@ -397,8 +400,8 @@ class WatchedFolderIT {
     }
 
     private WatchedFolder started(Path place) {
-        WatchedFolder look =
-                new WatchedFolder(place.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()));
+        WatchedFolder look = new WatchedFolder(
+                place.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()), removed);
         look.deployAtStart();
         return look;
     }

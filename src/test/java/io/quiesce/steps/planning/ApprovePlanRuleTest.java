@@ -14,7 +14,8 @@ class ApprovePlanRuleTest {
     private static final String RUN = "run";
 
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final ApprovePlanRule rule = new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()));
+    private final ApprovePlanRule rule =
+            new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()), null, null, null);
 
     private void planWithFinding(String kind) {
         plans.save(RUN, "ovs", "hash", """

@@ -35,6 +35,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +96,11 @@ class RenewOldPlanTest {
         @Override
         public Optional<WaitingRun> findWaiting(String runId) {
             return Optional.empty();
+        }
+
+        @Override
+        public void endAsMissed(String runId, Function<WaitingRun, String> why) {
+            throw new AssertionError("no run waits");
         }
 
         @Override

@@ -1,35 +1,34 @@
 package io.quiesce.story.approval;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.temporal.ChronoUnit;
-import java.time.Clock;
-import java.time.format.DateTimeFormatter;
-import io.quiesce.scenario.Desk;
-import io.quiesce.story.scripted.Fault;
-import io.quiesce.run.lock.Holds;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.LocalDate;
-import java.util.Locale;
-import io.quiesce.support.Part;
-import io.quiesce.run.row.RunRow;
-import io.quiesce.automation.status.Scheduler;
-import io.quiesce.story.scripted.ScriptedHosts;
-import io.quiesce.story.SeriesStory;
-import io.quiesce.story.StoryInventory;
-import io.quiesce.story.StoryRun;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.time.ZoneOffset;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.automation.status.Scheduler;
+import io.quiesce.run.lock.Holds;
+import io.quiesce.run.row.RunRow;
+import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryInventory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The inventory has a weekly window of four hours, which first opens in 20 hours. */
 @Tag(Part.STORIES)
@@ -61,7 +60,8 @@ class MaintenanceWindowStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private void save(String variables, String rule) {
         String cron = DateTimeFormatter.ofPattern("m H * * EEE", Locale.ENGLISH).format(opens.atZone(ZoneOffset.UTC));
-        saveInventory(StoryInventory.USUAL.replaceFirst("(?s)      schedule:.*?(?=    - name: ceph)", rule + """
+        saveInventory(StoryInventory.USUAL.replaceFirst(
+                "(?s)      schedule:.*?(?=    - name: ceph)", rule + """
                       schedule:
                         windows:
                           - { runbook: hosts-rolling-reboot, cron: '%s', lasts: 4h, reason: Patches <b>, variables: { %s } }

@@ -62,7 +62,8 @@ public class ScriptedCluster implements CommandRunner {
         this.name = name;
         this.nodes = List.of(nodes);
         this.clock = clock;
-        on("true", (node, line) -> prints(""));
+        on("true|.* # parses scripts", (node, line) -> prints(""));
+        on("systemctl show --property=Id,ActiveState,InvocationID .*", (node, line) -> prints(""));
         on("cat /proc/uptime", (node, line) -> describeUptime(node));
         on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
         on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));

@@ -1,6 +1,7 @@
 package io.quiesce.app.cli.client;
 
 import io.quiesce.app.cli.Console;
+import io.quiesce.app.cli.Table;
 import io.quiesce.app.cli.Text;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunDetail.Activity;
@@ -110,6 +111,12 @@ final class RunLog {
                         turn.name(),
                         " ",
                         TerminalLabels.state(turn.state().equals("waiting") ? "not_reached" : turn.state())));
+        if (!detail.answers().isEmpty()) {
+            Table table = new Table("Node", "Result", "Answer");
+            detail.answers()
+                    .forEach(each -> table.row(each.node(), TerminalLabels.state(each.status()), each.sentence()));
+            console.table(table);
+        }
         console.line(TerminalLabels.label(detail.run()), ": ", Text.bold(detail.headline()));
         if (!detail.sentence().equals(detail.headline())) {
             console.line(detail.sentence());

@@ -13,7 +13,7 @@ final class StartOptions {
     @Option(names = "--reason", paramLabel = "TEXT", description = "The reason, for the audit log.")
     private @Nullable String reason;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "The node, for a single-node runbook.")
+    @Option(names = "--node", paramLabel = "NAME", description = "The node, or several separated by commas.")
     private @Nullable String node;
 
     @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a start variable, such as patch=true.")

@@ -1,7 +1,5 @@
 package io.quiesce.app.cli.client;
 
-import io.quiesce.core.api.NextWindow;
-
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Table;
@@ -10,6 +8,7 @@ import io.quiesce.core.api.Check;
 import io.quiesce.core.api.ClusterEntry;
 import io.quiesce.core.api.Field;
 import io.quiesce.core.api.HoldEntry;
+import io.quiesce.core.api.NextWindow;
 import io.quiesce.core.api.RunbookEntry;
 import java.util.List;
 import java.util.concurrent.Callable;

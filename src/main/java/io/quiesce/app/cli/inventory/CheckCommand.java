@@ -1,10 +1,5 @@
 package io.quiesce.app.cli.inventory;
 
-import java.time.format.DateTimeFormatter;
-import java.time.Instant;
-import java.util.Locale;
-import java.time.ZoneId;
-
 import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
@@ -18,8 +13,12 @@ import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,12 @@ public final class CheckCommand implements Callable<Integer> {
     private @Nullable String cluster;
 
     /** @param nodes empty without {@code --connect} */
-    record Report(boolean ok, List<InventoryFault> faults, List<String> warnings, List<NodeHealth> nodes, List<Window> windows) {}
+    record Report(
+            boolean ok,
+            List<InventoryFault> faults,
+            List<String> warnings,
+            List<NodeHealth> nodes,
+            List<Window> windows) {}
 
     /** @param next by the wall clock of the server's zone, which this command does not know */
     record Window(String cluster, String runbook, List<String> next) {}
@@ -72,8 +76,8 @@ public final class CheckCommand implements Callable<Integer> {
                 size(inventory.clusters().size(), AllNodes.byTarget(inventory).size()),
                 ".");
         List<Window> windows = windows(inventory);
-        windows.forEach(window -> console.line(
-                "Next windows of %s on %s: %s".formatted(window.runbook(), window.cluster(), String.join(", ", window.next()))));
+        windows.forEach(window -> console.line("Next windows of %s on %s: %s"
+                .formatted(window.runbook(), window.cluster(), String.join(", ", window.next()))));
         List<String> warnings = new ArrayList<>(stacksWithoutRunbook(inventory));
         inventory.clusters().forEach(each -> warnings.addAll(ShippedRoles.warnings(each)));
         List<NodeHealth> nodes = List.of();
@@ -92,8 +96,8 @@ public final class CheckCommand implements Callable<Integer> {
 
     private static List<Window> windows(Inventory inventory) {
         ZoneId zone = ZoneId.systemDefault();
-        DateTimeFormatter format =
-                DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm", Locale.ENGLISH).withZone(zone);
+        DateTimeFormatter format = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm", Locale.ENGLISH)
+                .withZone(zone);
         return inventory.clustersAndSites().stream()
                 .flatMap(each -> each.schedule().windows().stream()
                         .map(window -> new Window(

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
  * The result of applying the server's deployment rules to a folder of runbooks.
@@ -76,7 +77,11 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
                 .distinct()
                 .sorted(Comparator.comparing(Violation::file))
                 .toList();
-        return new FolderLint(ids, violations, found.faults());
+        return new FolderLint(
+                ids,
+                violations,
+                Stream.concat(found.faults().stream(), found.syntaxErrors().stream())
+                        .toList());
     }
 
     private static DryDeployment deployment(

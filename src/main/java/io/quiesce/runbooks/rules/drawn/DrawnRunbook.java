@@ -100,12 +100,13 @@ public record DrawnRunbook(
         return stackFiles.deployed();
     }
 
-    private static List<String> editedScripts(Outline outline, ScriptFiles shipped) {
+    /** Returns the files of the outline's scripts that have another text among the others. */
+    public static List<String> editedScripts(Outline outline, ScriptFiles others) {
         return outline.actions().stream()
                 .flatMap(action -> action.inputs().keySet().stream().flatMap(input -> action.script(input).stream()))
                 .distinct()
                 .flatMap(script -> script.files().entrySet().stream())
-                .filter(file -> shipped.differs(file.getKey(), file.getValue()))
+                .filter(file -> others.differs(file.getKey(), file.getValue()))
                 .map(Map.Entry::getKey)
                 .distinct()
                 .sorted()

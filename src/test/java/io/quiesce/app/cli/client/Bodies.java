@@ -53,7 +53,8 @@ final class Bodies {
                 null,
                 List.of(),
                 null,
-                null);
+                null,
+                List.of());
     }
 
     static Plan plan(String hash, boolean blocked) {

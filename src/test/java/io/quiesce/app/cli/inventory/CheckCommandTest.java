@@ -52,8 +52,9 @@ class CheckCommandTest {
 
     @Test
     void printsTheNextThreeDatesOfAWindow() throws IOException {
-        Session check = check(INVENTORY
-                + "      schedule: { windows: [{ runbook: hosts-rolling-reboot, cron: '0 2 * * TUE#2', lasts: 4h }] }\n");
+        Session check = check(
+                INVENTORY
+                        + "      schedule: { windows: [{ runbook: hosts-rolling-reboot, cron: '0 2 * * TUE#2', lasts: 4h }] }\n");
 
         assertThat(check.out())
                 .containsPattern("hosts-rolling-reboot on web: (Tue \\d{4}-\\d\\d-(08|09|1[0-4]) 02:00(, |\n)){3}");

@@ -31,6 +31,26 @@ class LintCommandTest {
     }
 
     @Test
+    void findsSyntaxErrorsInScriptsWithoutRunningThem() throws IOException {
+        Path checks = Files.createDirectories(folder.resolve("scripts/checks"));
+        Path ran = folder.resolve("ran");
+        Files.writeString(checks.resolve("open.sh"), "touch %s\nif true; then\n".formatted(ran));
+        Files.writeString(checks.resolve("array.sh"), "#!/bin/bash\nall=(a b)\ncase $1 in @(a|b)) ;; esac\n");
+        Files.writeString(
+                checks.resolve("main.py"), "#!/usr/bin/python3\n# uses: lib.py\nopen('%s', 'w')\n".formatted(ran));
+        Files.writeString(checks.resolve("lib.py"), "print('é')\ndef broken(:\n");
+        Files.writeString(checks.resolve("other.pl"), "#!/usr/bin/perl\nif (1) {\n");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out())
+                .contains(
+                        "checks/open.sh has a syntax error", "checks/lib.py has a syntax error: line 2", "Errors: 2.");
+        assertThat(ran).doesNotExist();
+    }
+
+    @Test
     void shippedPhasesFormsAndScriptsCountAsDeployed() throws IOException {
         copy("ceph-shutdown", "ceph-shutdown-mine", "mine.bpmn");
 

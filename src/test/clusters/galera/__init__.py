@@ -1,0 +1,1 @@
+"""MariaDB Galera, as a user would add it: scripts, and no diagram."""

@@ -1,0 +1,3 @@
+title: Galera
+packages: [mariadb-*, galera-*]
+units: [mariadb.service]

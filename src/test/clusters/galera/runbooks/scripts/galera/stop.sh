@@ -1,0 +1,3 @@
+#!/bin/bash
+# Stops MariaDB.
+systemctl stop mariadb
