@@ -32,6 +32,7 @@ class Galera(Cluster):
         self.add_node("db-3")
         self.writer = Writer(self.add_host("shop"))
         for node in self.nodes:
+            node.disk.write("/etc/systemd/system-preset/10-galera.preset", "disable mariadb*\n")
             node.disk.write("/etc/mysql/mariadb.conf.d/99-galera.cnf", CONFIG.format(address=node.address))
         self.boot()
         self.form_on(self.nodes[0])

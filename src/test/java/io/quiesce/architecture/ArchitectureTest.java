@@ -113,8 +113,8 @@ class ArchitectureTest {
         assertThat(command.getMethod("withInput", String.class).getCallsOfSelf())
                 .extracting(call -> call.getOriginOwner().getSimpleName())
                 .as(
-                        "a script of ours, and a password that a management host is given, of which nothing is written down")
-                .containsExactlyInAnyOrder("Volumes", "RemoteIpmitool");
+                        "a script of ours, one to parse, and a password for a management host, of which nothing is written down")
+                .containsExactlyInAnyOrder("Volumes", "ScriptSyntax", "RemoteIpmitool");
         assertThat(command.getConstructors().stream()
                         .flatMap(constructor -> constructor.getCallsOfSelf().stream())
                         .map(call -> call.getOriginOwner().getSimpleName())

@@ -33,8 +33,8 @@ class NamesTest {
             "generic",
             "Any stack");
     private static final Set<String> VERBS = Set.of("""
-            Approve Ask Assess Begin Bring Check Clean Close Compare Confirm Continue Count Decide Delete Destroy Download Drain Fail Find
-            Flush Force Hand Join Leave List Lock Mount Move Open Patch Plan Poll Power Prepare Put Read Reboot Recheck Record Repair
+            Approve Ask Assess Begin Bring Check Clean Close Compare Confirm Continue Count Decide Delete Destroy Download Drain Drop Fail Find
+            Flush Force Hand Join Leave List Lock Mount Move Note Open Patch Plan Poll Power Prepare Put Read Reboot Recheck Record Repair
             Reset Resolve Restart Restore Resume Return Review Run Save Select Set Shut Start Stop Switch Take Undo Unmount
             Unset Verify Wait Watch Write""".split("\\s+"));
 

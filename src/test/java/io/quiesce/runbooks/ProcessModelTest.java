@@ -5,6 +5,7 @@ import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.step.StepDescription;
@@ -152,8 +153,7 @@ class ProcessModelTest {
             assertThat(start.getAttributeValueNs(CAMUNDA_NS, "formRef"))
                     .as(process.getId())
                     .isEqualTo(
-                            process.isCamundaStartableInTasklist()
-                                            && !process.getId().endsWith("-status")
+                            process.isCamundaStartableInTasklist() && !Stack.onlyReports(process.getId())
                                     ? process.getId() + "-start"
                                     : null);
         });

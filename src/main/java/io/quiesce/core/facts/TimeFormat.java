@@ -1,8 +1,12 @@
 package io.quiesce.core.facts;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
@@ -32,5 +36,24 @@ public final class TimeFormat {
     /** {@code 2026-03-01 04:00:00 CET}. */
     public static String text(Instant moment) {
         return MOMENT.format(moment.atZone(zone.equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone));
+    }
+
+    /**
+     * Reads a time in this zone, unless it has an offset. A time of day means its next occurrence after {@code start}.
+     *
+     * @throws java.time.DateTimeException if it is unreadable
+     */
+    public static Instant read(String text, Instant start) {
+        if (!text.contains("-")) {
+            LocalTime time = LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
+            ZonedDateTime begun = start.atZone(zone);
+            ZonedDateTime today = begun.with(time);
+            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time).withEarlierOffsetAtOverlap())
+                    .toInstant();
+        }
+        String iso = text.replace(' ', 'T').replaceFirst("T(\\d):", "T0$1:");
+        return iso.matches(".*T[0-9:.]+")
+                ? LocalDateTime.parse(iso).atZone(zone).toInstant()
+                : OffsetDateTime.parse(iso).toInstant();
     }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Run a check, and record its answers",
+        name = "Record the answers of a check",
         internal = true,
         text =
                 "Runs a read-only check once, and records each answer as a result of the run. If the run was started for "

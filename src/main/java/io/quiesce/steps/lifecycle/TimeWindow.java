@@ -7,11 +7,6 @@ import io.quiesce.steps.support.StartFields;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /**
@@ -19,7 +14,7 @@ import java.util.Optional;
  *
  * @param notAfter empty if the person has given none
  */
-public record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
+record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
 
     private static final Duration MAX_AHEAD = Duration.ofDays(31);
     private static final Duration USUAL_LENGTH = Duration.ofHours(1);
@@ -56,27 +51,12 @@ public record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
         return notAfter.orElse(notBefore.plus(USUAL_LENGTH));
     }
 
-    /** Reads a time in the zone of the pages, unless it has an offset. */
-    public static Instant read(String variable, String text, Instant after) {
+    static Instant read(String variable, String text, Instant after) {
         try {
-            return instant(text, after);
+            return TimeFormat.read(text, after);
         } catch (DateTimeException unreadable) {
             throw RequestRefused.wrong("%s is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
                     .formatted(StartFields.label(variable), text));
         }
-    }
-
-    private static Instant instant(String text, Instant start) {
-        if (!text.contains("-")) {
-            LocalTime time = LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
-            ZonedDateTime begun = start.atZone(TimeFormat.zone());
-            ZonedDateTime today = begun.with(time);
-            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time).withEarlierOffsetAtOverlap())
-                    .toInstant();
-        }
-        String iso = text.replace(' ', 'T').replaceFirst("T(\\d):", "T0$1:");
-        return iso.matches(".*T[0-9:.]+")
-                ? LocalDateTime.parse(iso).atZone(TimeFormat.zone()).toInstant()
-                : OffsetDateTime.parse(iso).toInstant();
     }
 }

@@ -11,24 +11,11 @@ import io.quiesce.run.step.Run;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 
 /** Lets a series download for all its hosts before the first turn, some at a time. Thread-safe. */
 @Component
 record SeriesDownloads(SeriesStore store, Holds holds, SentCommands commands, DownloadSettings settings) {
-
-    /** @param atOnce how many hosts of a series download at the same time */
-    @ConfigurationProperties("quiesce.download")
-    record DownloadSettings(@DefaultValue("8") int atOnce) {
-        DownloadSettings {
-            if (atOnce < 1) {
-                throw new IllegalArgumentException(
-                        "quiesce.download.at-once is %d, expected 1 or more".formatted(atOnce));
-            }
-        }
-    }
 
     boolean isSeries(Run run) {
         return store.find(run.id()).isPresent();

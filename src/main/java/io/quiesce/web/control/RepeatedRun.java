@@ -1,9 +1,9 @@
 package io.quiesce.web.control;
 
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.row.RunState;
-import io.quiesce.steps.lifecycle.TimeWindow;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunQuery;
 import io.quiesce.web.history.RunSearch;
@@ -144,7 +144,6 @@ public final class RepeatedRun {
         }
         String time = Objects.toString(given.getValue(), "").strip();
         return !time.isEmpty()
-                && TimeWindow.read(WaitingRun.NOT_BEFORE, time, given.getTime().toInstant())
-                        .isBefore(clock.instant());
+                && TimeFormat.read(time, given.getTime().toInstant()).isBefore(clock.instant());
     }
 }

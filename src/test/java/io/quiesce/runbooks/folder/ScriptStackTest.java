@@ -76,7 +76,7 @@ class ScriptStackTest {
     }
 
     @Test
-    void allScriptsYieldSixRunbooks() throws IOException {
+    void allScriptsYieldEightRunbooks() throws IOException {
         stack("my-db", ALL);
 
         assertThat(runbooks())
@@ -85,6 +85,8 @@ class ScriptStackTest {
                         "my-db-reboot-host",
                         "my-db-start-host",
                         "my-db-rolling-reboot",
+                        "my-db-service-restart",
+                        "my-db-rolling-restart",
                         "my-db-shutdown",
                         "my-db-restart");
         assertThat(runbooks().get("my-db-reboot-host").resources())
@@ -157,7 +159,7 @@ class ScriptStackTest {
         String made = runbooks().get("my-db-restart").resources().get("processes/my-db-restart.bpmn");
         write("mine.bpmn", made.replace("Open cluster", "Open our way"));
 
-        assertThat(runbooks()).hasSize(6);
+        assertThat(runbooks()).hasSize(8);
         assertThat(runbooks().get("my-db-restart").resources().values())
                 .anyMatch(text -> text.contains("Open our way"))
                 .doesNotContain(made);

@@ -103,6 +103,8 @@ class PublishedTemplatesTest {
         if (!(element instanceof CallActivity)) {
             values.remove(Binding.EXTENSION.toJson(PhaseTemplate.STAGE.name()));
         }
+        // what only a stack's own diagrams need has no field
+        List.of("stopsServices", "startsFirst").forEach(name -> values.remove(Binding.EXTENSION.toJson(name)));
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {
             String value = values.get(property.path("binding"));

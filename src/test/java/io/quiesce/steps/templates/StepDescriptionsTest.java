@@ -166,6 +166,10 @@ class StepDescriptionsTest {
             // they poll the wait of a failed drain, with that wait's inputs
             read.removeAll(Set.of("ask", "command", "errorOutput", "left", "unit"));
         }
+        if (Set.of("runCommand", "actByCommand").contains(bean)) {
+            // they ask the check that names the first node, with that check's inputs
+            read.removeAll(Set.of("errorOutput", "left", "unit"));
+        }
         if (read.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
             read.addAll(startSettings());

@@ -13,8 +13,8 @@ import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,15 +95,15 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private static List<Window> windows(Inventory inventory) {
-        ZoneId zone = ZoneId.systemDefault();
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         DateTimeFormatter format = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm", Locale.ENGLISH)
-                .withZone(zone);
+                .withZone(now.getZone());
         return inventory.clustersAndSites().stream()
                 .flatMap(each -> each.schedule().windows().stream()
                         .map(window -> new Window(
                                 each.name(),
                                 window.runbook(),
-                                window.openings(Instant.now(), zone)
+                                window.openings(now.toInstant(), now.getZone())
                                         .limit(3)
                                         .map(opening -> format.format(opening.from()))
                                         .toList())))
