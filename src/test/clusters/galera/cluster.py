@@ -24,7 +24,7 @@ class Galera(Cluster):
     """MariaDB does not start at boot, since only a person or a procedure can tell which node must form the cluster."""
     stack = "galera"
     runbooks = HERE / "runbooks"
-    image = Image("galera", ("mariadb-server", "python3-pymysql", "rsync"), after="systemctl disable mariadb")
+    image = Image("galera", ("mariadb-server", "python3-pymysql", "rsync"), after="systemctl disable mariadb.service mariadb.socket mariadb-extra.socket")
 
     def install(self) -> None:
         self.add_node("db-1")
@@ -32,7 +32,6 @@ class Galera(Cluster):
         self.add_node("db-3")
         self.writer = Writer(self.add_host("shop"))
         for node in self.nodes:
-            node.disk.write("/etc/systemd/system-preset/10-galera.preset", "disable mariadb*\n")
             node.disk.write("/etc/mysql/mariadb.conf.d/99-galera.cnf", CONFIG.format(address=node.address))
         self.boot()
         self.form_on(self.nodes[0])
