@@ -46,7 +46,7 @@ class Scripts(ClusterTest):
         run.finish()
 
         self.assertEqual({answer["node"]: answer["sentence"] for answer in run.detail()["answers"]},
-                         {node.name: node.run("mariadb --version") for node in self.nodes[1:]})
+                         {node.name: node.run("mariadb --version").strip() for node in self.nodes[1:]})
 
     def test_shutdown_and_restart(self) -> None:
         self.start("galera-shutdown").finish()

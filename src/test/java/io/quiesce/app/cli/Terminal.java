@@ -48,6 +48,15 @@ public final class Terminal implements AutoCloseable {
         expect(PROMPT);
     }
 
+    /** Runs one command as the operator of a server, and returns what it has printed. */
+    public static String printed(Path folder, int port, String command) throws IOException {
+        Map<String, String> login = Map.of(
+                "QUIESCE_SERVER", "http://127.0.0.1:" + port, "QUIESCE_USER", "operator", "QUIESCE_PASSWORD", "lab");
+        try (Terminal terminal = new Terminal(folder, login)) {
+            return terminal.type(command + "\n").awaitPrompt().text();
+        }
+    }
+
     private static String launcher() {
         String java = "'" + Path.of(System.getProperty("java.home"), "bin", "java") + "' -XX:TieredStopAtLevel=1";
         String classPath = String.join(

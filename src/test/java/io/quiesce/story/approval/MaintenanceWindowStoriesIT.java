@@ -1,5 +1,10 @@
 package io.quiesce.story.approval;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import io.quiesce.app.cli.Terminal;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,6 +136,12 @@ class MaintenanceWindowStoriesIT extends SeriesStory<ScriptedHosts> {
         at(7 * 24 + 4);
         assertMissed(second, "Nobody approved");
         assertThat(hosts.changes()).isEqualTo(changes);
+    }
+
+    @Test
+    void theCommandLineShowsTheNextWindow(@TempDir Path home) throws IOException {
+        assertThat(Terminal.printed(home, port, "quiesce status"))
+                .containsPattern("Next window of hosts: .*, Patches <b> .hosts-rolling-reboot.");
     }
 
     @Test

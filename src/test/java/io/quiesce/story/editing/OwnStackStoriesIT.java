@@ -1,5 +1,7 @@
 package io.quiesce.story.editing;
 
+import io.quiesce.app.cli.Terminal;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -244,6 +246,25 @@ class OwnStackStoriesIT extends SeriesStory<ScriptedGalera> {
                         + answer.path("sentence").asText())
                 .containsExactly("db-3 <b>10.6</b>", "db-2 10.11");
         assertThat(run.loggedResults()).containsExactly(CHECK + ": 1 of 2 OK");
+    }
+
+    @Test
+    void theClustersPageStartsACheckAndTheCommandLineShowsItsTable(@TempDir Path home) throws IOException {
+        Desk operator = new Desk(port, "operator");
+        String form = "/clusters/galera/checks?check=";
+        assertThat(operator.post(form + "checks-version", null).message()).contains("at least one node");
+        assertThat(operator.post(form + "galera-shutdown&node=db-2", null).status()).isBetween(400, 499);
+
+        assertThat(operator.post(form + "checks-version&node=db-2", null).status()).isEqualTo(302);
+
+        StoryRun run = runWithId(operator.get("/api/v1/runs?runbook=checks-version")
+                .body()
+                .findValuesAsText("id")
+                .getFirst());
+        run.endsAt("End_AllAreOk");
+        assertThat(Terminal.printed(home, port, "quiesce follow " + run.id()))
+                .containsPattern("Node +Result +Answer\\s+db-2 +ok +10.11")
+                .doesNotContain("db-3");
     }
 
     @Test

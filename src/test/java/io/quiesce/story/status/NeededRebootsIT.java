@@ -1,5 +1,10 @@
 package io.quiesce.story.status;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import io.quiesce.app.cli.Terminal;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.ClusterState;
@@ -37,12 +42,13 @@ class NeededRebootsIT extends StatusStory<ScriptedCluster> {
     }
 
     @Test
-    void aHostIsCountedUntilItsReboot() {
+    void aHostIsCountedUntilItsReboot(@TempDir Path home) throws IOException {
         hosts.patchByHand("web-2");
 
         assertThat(checkNow().reboots()).isEqualTo(new DueReboots(List.of("web-2"), List.of()));
         assertThat(page("/")).contains("web-2 needs a reboot");
         assertThat(page("/api/v1/clusters/web")).contains("\"needReboot\":[\"web-2\"]");
+        assertThat(Terminal.printed(home, port, "quiesce status")).contains("In need of a reboot in web: web-2");
 
         StoryRun run = start("hosts-reboot-host", Map.of("node", "web-2")).approve();
         run.endsAt("End_HostIsBack");
