@@ -34,21 +34,23 @@ class Galera(Cluster):
         for node in self.nodes:
             node.disk.write("/etc/mysql/mariadb.conf.d/99-galera.cnf", CONFIG.format(address=node.address))
         self.boot()
-        self.form_on(self.nodes[0])
+        form_cluster(self.nodes[0])
+        for node in self.nodes:
+            node.run("systemctl start mariadb")
+        wait_for("three synced members", self.is_whole)
         self.nodes[0].run("mariadb", SCHEMA)
         self.writer.host.disk.copy(HERE / "writer.py", "/usr/local/bin/writer", 0o755)
         self.writer.host.run("systemd-run --quiet --unit writer /usr/local/bin/writer")
         self.writer.assert_writes()
 
-    def form_on(self, first: Host) -> None:
-        first.run("sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' /var/lib/mysql/grastate.dat || true; galera_new_cluster")
-        for node in self.nodes:
-            node.run("systemctl start mariadb")
-        wait_for("three synced members", self.is_whole)
-
     def is_whole(self) -> bool:
         query = "mariadb -Nse \"show status where variable_name in ('wsrep_cluster_size', 'wsrep_local_state_comment')\" | cut -f2"
         return all(set(node.attempt(query).out.split()) == {"3", "Synced"} for node in self.nodes)
+
+
+def form_cluster(node: Host) -> None:
+    """Overrules Galera's doubt whether this node has the newest data."""
+    node.run("sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' /var/lib/mysql/grastate.dat || true; galera_new_cluster")
 
 
 def rows(node: Host) -> set[int]:

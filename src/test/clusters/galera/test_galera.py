@@ -3,7 +3,7 @@ import time
 
 from harness import ClusterTest, Power, expect
 
-from .cluster import Galera, invocation, rows
+from .cluster import Galera, form_cluster, invocation, rows
 
 MAX_PAUSE_SECONDS = 15
 
@@ -89,7 +89,5 @@ class Scripts(ClusterTest):
         self.cut_power_with_the_first_node_behind()
         with self.must_fail("acknowledged writes are lost"):
             self.cluster.boot()
-            for node in self.nodes[1:]:
-                node.run("rm /var/lib/mysql/grastate.dat")
-            self.cluster.form_on(self.nodes[0])
-            self.judge_whole()
+            form_cluster(self.nodes[0])
+            self.cluster.writer.assert_none_lost(lambda: rows(self.nodes[0]))

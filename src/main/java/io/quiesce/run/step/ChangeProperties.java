@@ -23,6 +23,7 @@ public final class ChangeProperties {
     private static final String ONLY_WHERE_LEFT = "onlyWhereLeft";
     private static final String LAST_BY_CHECK = "lastByCheck";
     private static final String STARTS_FIRST = "startsFirst";
+    public static final String STOPS_SERVICES = "stopsServices";
     private static final String MARK = "property:";
 
     private ChangeProperties() {}
@@ -42,8 +43,15 @@ public final class ChangeProperties {
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
                 .flatMap(properties -> properties.getCamundaProperties().stream())
                 .forEach(property -> drawn.putIfAbsent(property.getCamundaName(), property.getCamundaValue()));
-        for (String name :
-                List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, ONLY_WHERE_LEFT, LAST_BY_CHECK, STARTS_FIRST)) {
+        for (String name : List.of(
+                LEAVES,
+                CLEARS,
+                REPAIRED_BY,
+                ONLY_WHERE_OPEN,
+                ONLY_WHERE_LEFT,
+                LAST_BY_CHECK,
+                STARTS_FIRST,
+                STOPS_SERVICES)) {
             inputs.compute(MARK + name, (same, variable) -> drawn.get(name));
         }
     }
@@ -87,6 +95,11 @@ public final class ChangeProperties {
     /** Returns the label of an earlier check. The nodes that this check reports get the command last. */
     public static Optional<String> lastByCheck(Run run) {
         return value(run, LAST_BY_CHECK);
+    }
+
+    /** Whether the change stands for the reboot in a restart of services. */
+    public static boolean stopsServices(Run run) {
+        return value(run, STOPS_SERVICES).equals(Optional.of("true"));
     }
 
     /** Whether a check names the node that starts first, or a command goes to that node before the others. */

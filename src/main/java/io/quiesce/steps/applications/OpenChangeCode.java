@@ -17,7 +17,7 @@ public enum OpenChangeCode implements FindingCode {
             "Earlier runs have left changes whose node or application is no longer in the inventory: {changes}. No run will undo them.",
             "changes"),
     COMMAND_RUNS(
-            "An earlier run has left a change unfinished: {command}. The node is not rebooted or shut down until it has ended.",
+            "An earlier run has left a change unfinished: {command}. The node is not rebooted, restarted or shut down until it has ended.",
             "command"),
     SHUTDOWN_SENT(
             "A shutdown was sent to this node, but is not confirmed. The node may still power off, with whatever runs"

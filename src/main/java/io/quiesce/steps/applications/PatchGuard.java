@@ -15,6 +15,7 @@ import io.quiesce.remote.hosts.RunningJob.JobState;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.gate.MachineCheck;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
@@ -28,7 +29,7 @@ import org.springframework.stereotype.Component;
 /**
  * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
  * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node
- * from being rebooted or shut down. Thread-safe.
+ * from being rebooted, restarted or shut down. Thread-safe.
  */
 @Component
 record PatchGuard(HeldJobs held) implements MachineCheck {
@@ -70,11 +71,13 @@ record PatchGuard(HeldJobs held) implements MachineCheck {
                     return refusal.get();
                 }
             }
-            if (takesDown(command)) {
-                Optional<CommandResult> busy = earlierCommand(target, open);
+            if (takesDown(command) || ChangeProperties.stopsServices(run)) {
+                Optional<CommandResult> busy = earlierCommand(target, open, id);
                 if (busy.isPresent()) {
                     return busy.get();
                 }
+            }
+            if (takesDown(command)) {
                 PatchResults.closeAccepted(run, target.node());
             }
             return id.endsWith("." + Patch.ID)
@@ -88,7 +91,7 @@ record PatchGuard(HeldJobs held) implements MachineCheck {
                             || RebootCommands.takesNodeDown(command));
         }
 
-        private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open) {
+        private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open, String ownId) {
             Map<String, String> phrases = new TreeMap<>();
             open.stream()
                     .filter(change -> change.is(OpenChange.COMMAND))
@@ -96,7 +99,8 @@ record PatchGuard(HeldJobs held) implements MachineCheck {
             held.findUnfinished(run.id()).stream()
                     .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
                     .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
-            phrases.keySet().removeIf(id -> GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
+            phrases.keySet()
+                    .removeIf(id -> id.equals(ownId) || GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
             for (var command : phrases.entrySet()) {
                 if (!RunningJob.isRunning(target, command.getKey(), run.runner())
                         .equals(new Reading.Read<>(false))) {

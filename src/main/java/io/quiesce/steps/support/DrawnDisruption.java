@@ -2,6 +2,7 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
@@ -13,8 +14,6 @@ public final class DrawnDisruption {
 
     /** The property by which a drawn change names the nodes that it takes out of service. */
     private static final String DISRUPTS = "disrupts";
-
-    private static final String STOPS_SERVICES = "stopsServices";
 
     public static final String REPEAT_AFTER_PATCH = "repeatAfterPatch";
 
@@ -45,7 +44,7 @@ public final class DrawnDisruption {
     /** Whether the step is what a node is drained for: its patch, its reboot, or the stop of its services. */
     public static boolean followsDrain(DrawnAction action) {
         return REBOOTING.contains(action.bean())
-                || action.property(STOPS_SERVICES).equals(Optional.of("true"));
+                || action.property(ChangeProperties.STOPS_SERVICES).equals(Optional.of("true"));
     }
 
     /** Returns the change to repeat after a patch: the last one before this step with {@code repeatAfterPatch}. */

@@ -94,6 +94,7 @@ class RestartDiagramsTest {
                         stop(drawing.element("Call_StartDaemons"), "Stop manager and monitor")
                                 .with("command", "scripts/ceph/stop-daemons.py mgr mon")
                                 .with("within", "PT15M")
+                                .with("onFailure", "ask")
                                 .with("leaves", "Ceph daemons are stopped")
                                 .xml());
             default -> {

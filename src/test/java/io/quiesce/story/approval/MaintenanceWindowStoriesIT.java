@@ -1,14 +1,10 @@
 package io.quiesce.story.approval;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import io.quiesce.app.cli.Terminal;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.app.cli.Terminal;
 import io.quiesce.automation.status.Scheduler;
 import io.quiesce.run.lock.Holds;
 import io.quiesce.run.row.RunRow;
@@ -20,6 +16,8 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.support.Part;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The inventory has a weekly window of four hours, which first opens in 20 hours. */

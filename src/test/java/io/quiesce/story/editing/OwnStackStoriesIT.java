@@ -1,12 +1,11 @@
 package io.quiesce.story.editing;
 
-import io.quiesce.app.cli.Terminal;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.app.cli.Terminal;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Output;
 import io.quiesce.run.reload.InventoryOnDisk;
@@ -253,9 +252,11 @@ class OwnStackStoriesIT extends SeriesStory<ScriptedGalera> {
         Desk operator = new Desk(port, "operator");
         String form = "/clusters/galera/checks?check=";
         assertThat(operator.post(form + "checks-version", null).message()).contains("at least one node");
-        assertThat(operator.post(form + "galera-shutdown&node=db-2", null).status()).isBetween(400, 499);
+        assertThat(operator.post(form + "galera-shutdown&node=db-2", null).status())
+                .isBetween(400, 499);
 
-        assertThat(operator.post(form + "checks-version&node=db-2", null).status()).isEqualTo(302);
+        assertThat(operator.post(form + "checks-version&node=db-2", null).status())
+                .isEqualTo(302);
 
         StoryRun run = runWithId(operator.get("/api/v1/runs?runbook=checks-version")
                 .body()

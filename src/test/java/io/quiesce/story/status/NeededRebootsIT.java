@@ -1,12 +1,8 @@
 package io.quiesce.story.status;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import io.quiesce.app.cli.Terminal;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.app.cli.Terminal;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.DueReboots;
 import io.quiesce.scenario.Desk;
@@ -15,11 +11,14 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.support.Part;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The state of a cluster says which of its hosts need a reboot. */
