@@ -62,7 +62,8 @@ class Runbooks(HostsTest):
     def test_window(self) -> None:
         """The inventory has a daily window that opens in three minutes. Quiesce is restarted after the approval."""
         self.spoil()
-        self.quiesce()
+        runs = f"runs?cluster={self.cluster.name}"
+        earlier = len(self.quiesce().operator.get(runs)["runs"])
         self.cluster.publish_update()
         opens = (datetime.now(UTC) + timedelta(minutes=3)).replace(second=0, microsecond=0)
         self.cluster.settings["schedule"] = {"windows": [
@@ -78,7 +79,7 @@ class Runbooks(HostsTest):
         self.assertGreater(min(witness.events(node, since=self.since)[0].time for node in self.nodes), opens.timestamp())
         self.judge_reboots(self.nodes)
         self.judge_patch(self.nodes)
-        self.assertEqual(len(quiesce.operator.get(f"runs?cluster={self.cluster.name}")["runs"]), 1)
+        self.assertEqual(len(quiesce.operator.get(runs)["runs"]), earlier + 1)
         self.assertEqual(datetime.fromisoformat(quiesce.operator.get(path)["nextWindow"]["from"]), opens + timedelta(days=1))
 
     def test_failed_patch(self) -> None:
