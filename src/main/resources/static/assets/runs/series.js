@@ -138,10 +138,11 @@ export class SeriesPanel {
     const turns = this.ofSite ? all.map(turn => ({ ...turn, rack: String(turn.tier) })) : all;
     const hasRacks = turns.some(turn => turn.rack);
     const head = (text, className) => element('th', { scope: 'col', class: className, text });
-    fillIfChanged(this.head.rows[0], [stages, hasRacks], () => [hasRacks && head(this.ofSite ? 'Tier' : 'Rack'),
+    const kernels = turns.some(turn => turn.nodes.some(node => node.before)) ? 'Kernel, before \u2192 after' : 'Remarks';
+    fillIfChanged(this.head.rows[0], [stages, hasRacks, kernels], () => [hasRacks && head(this.ofSite ? 'Tier' : 'Rack'),
       head(this.ofSite ? 'Cluster' : 'Node'),
       ...(stages.length > 0 ? stages.map(label => head(label, 'q-stage')) : [head('State')]),
-      head(this.ofSite ? 'Runbook' : 'Kernel, before \u2192 after'), head('Time', 'q-turn-end')].filter(Boolean));
+      head(this.ofSite ? 'Runbook' : kernels), head('Time', 'q-turn-end')].filter(Boolean));
     const anchor = turns.findIndex(turn => ['RUNNING', 'FAILED'].includes(turn.state));
     const next = this.live.run.ended ? null : turns.find(turn => turn.state === 'WAITING');
     const middle = anchor >= 0 ? anchor : Math.max(0, turns.findIndex(turn => turn.state === 'WAITING'));

@@ -41,7 +41,7 @@ public final class LocalSyntax {
                 .entrySet().stream()
                         .map(error -> new FolderRefusal(
                                 "The script %s has a syntax error".formatted(error.getKey()),
-                                List.of(error.getValue(), "A host that finds it too blocks the plan.")))
+                                List.of(error.getValue() + ".", "A host that finds it too blocks the plan.")))
                         .toList();
     }
 

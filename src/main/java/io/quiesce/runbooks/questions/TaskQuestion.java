@@ -37,14 +37,14 @@ public record TaskQuestion(
         fields = List.copyOf(fields);
     }
 
-    /** Returns a copy with one more part and one more choice. */
+    /** Returns a copy with one more part before the others, and one more choice. */
     public TaskQuestion with(FormPart part, OfferedChoice choice) {
         return new TaskQuestion(
                 question,
                 mayAnswer,
                 whyNot,
                 title,
-                Stream.concat(parts.stream(), Stream.of(part)).toList(),
+                Stream.concat(Stream.of(part), parts.stream()).toList(),
                 Stream.concat(choices.stream(), Stream.of(choice)).toList(),
                 comment,
                 fields,

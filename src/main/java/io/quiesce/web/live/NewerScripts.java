@@ -62,7 +62,7 @@ record NewerScripts(
         if (changed.isEmpty()) {
             return question;
         }
-        String sentence = "%s %s changed since this run was approved. This run keeps the old text, also for a retry."
+        String sentence = "%s %s changed since this run was approved, but Retry would use the old text."
                 .formatted(Naming.firstFew(changed, MAX_NAMED), Naming.verb(changed.size(), "has", "have"));
         return question.with(
                 new FormPart(FormPartKind.advice, "", List.of(sentence)),

@@ -1,5 +1,7 @@
 package io.quiesce.web.live;
 
+import io.quiesce.inventory.Stack;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.facts.Caution;
@@ -106,6 +108,9 @@ public record RunSummary(
      * @param leavesWork whether the run's end names a runbook to follow, as that of a shutdown does
      */
     RunSummary withClusterState(RunFacts run, ClusterView cluster, Optional<String> reason, boolean leavesWork) {
+        if (isCheck(run) && reason.isEmpty()) {
+            return this;
+        }
         ShownState state = cluster.leads() ? cluster.state() : null;
         boolean isUnexpected = state != null && !state.problems().isEmpty() && !leavesWork;
         Tone shown = tone == Tone.good && isUnexpected ? Tone.remarks : tone;
@@ -249,11 +254,15 @@ public record RunSummary(
         Tone tone = run.tone(ends.findReachedBy(run));
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
         Todo todo = switch (tone) {
-            case remarks -> Todo.of(outstandingAdvice(run.owed()));
+            case remarks -> Todo.of(isCheck(run) ? "Read the answers that are not OK." : outstandingAdvice(run.owed()));
             case bad -> Todo.of("The decisions and the last step show the reason.");
             default -> Todo.NONE;
         };
         return new RunSummary(tone, sentence, todo);
+    }
+
+    private static boolean isCheck(RunFacts run) {
+        return run.runbook().key().startsWith(Stack.CHECKS);
     }
 
     private static boolean hasLoss(List<OutstandingItem> outstanding) {

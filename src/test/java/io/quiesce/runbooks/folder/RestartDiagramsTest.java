@@ -129,7 +129,9 @@ class RestartDiagramsTest {
         String xml = Call.like(model, "Stop", name)
                 .with("disrupts", "node")
                 .with("clears", "")
-                .xml();
+                .xml()
+                // applying the template again would drop the property
+                .replaceAll(" camunda:modelerTemplate(Version)?=\"[^\"]*\"", "");
         return new Call(xml.replaceFirst(
                 "( *)</camunda:properties>", "$1  <camunda:property name=\"stopsServices\" value=\"true\" />\n$0"));
     }

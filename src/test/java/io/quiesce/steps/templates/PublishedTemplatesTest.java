@@ -74,7 +74,7 @@ class PublishedTemplatesTest {
     void everyShippedTaskAndCallHasItsNewestTemplateApplied() {
         assertThat(ShippedDiagrams.activities()).hasSizeGreaterThan(200).allSatisfy(element -> {
             String id = element.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate");
-            if (id == null && mustNotBeSkipped(element)) {
+            if (id == null && (mustNotBeSkipped(element) || stopsServices(element))) {
                 return;
             }
             assertThat(NEWEST)
@@ -91,6 +91,11 @@ class PublishedTemplatesTest {
                 && "${runCommand}".equals(element.getAttributeValueNs(CAMUNDA_NS, "delegateExpression"));
     }
 
+    /** No template has a field for this property. */
+    private static boolean stopsServices(Activity element) {
+        return Setting.of(element).stream().anyMatch(setting -> setting.name().equals("stopsServices"));
+    }
+
     /** Applying the template again would change nothing, and no field would show an error. */
     private static void assertFits(Activity element, JsonNode template) {
         assertThat(element.getAttributeValueNs(CAMUNDA_NS, "modelerTemplateVersion"))
@@ -103,8 +108,6 @@ class PublishedTemplatesTest {
         if (!(element instanceof CallActivity)) {
             values.remove(Binding.EXTENSION.toJson(PhaseTemplate.STAGE.name()));
         }
-        // what only a stack's own diagrams need has no field
-        List.of("stopsServices", "startsFirst").forEach(name -> values.remove(Binding.EXTENSION.toJson(name)));
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {
             String value = values.get(property.path("binding"));

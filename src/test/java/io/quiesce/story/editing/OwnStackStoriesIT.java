@@ -244,6 +244,9 @@ class OwnStackStoriesIT extends SeriesStory<ScriptedGalera> {
                 .map(answer -> answer.path("node").asText() + " "
                         + answer.path("sentence").asText())
                 .containsExactly("db-3 <b>10.6</b>", "db-2 10.11");
+        assertThat(run.page("live").toString())
+                .contains("Read the answers that are not OK.")
+                .doesNotContain("Another run has locked");
         assertThat(run.loggedResults()).containsExactly(CHECK + ": 1 of 2 OK");
     }
 
