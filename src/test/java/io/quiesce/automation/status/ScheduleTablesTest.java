@@ -40,6 +40,19 @@ class ScheduleTablesTest {
     }
 
     @Test
+    void onlyOneEngineClaimsAWindow() {
+        WindowRows rows = new WindowRows(jdbc);
+        rows.add("entry", Instant.EPOCH);
+        rows.add("entry", NOON);
+        WindowRows.Row read = rows.findAll().get("entry");
+
+        assertThat(rows.claim(read, NOON)).isTrue();
+        rows.saveRun("entry", "run");
+        assertThat(rows.claim(read, NOON)).isFalse();
+        assertThat(rows.findAll().values()).containsExactly(new WindowRows.Row("entry", NOON, "run"));
+    }
+
+    @Test
     void readinessNeedsItsLastRunAndTheOneThatChangedIt() {
         Readinesses readinesses = new Readinesses(jdbc);
 
