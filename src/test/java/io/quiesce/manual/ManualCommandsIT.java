@@ -84,6 +84,7 @@ class ManualCommandsIT extends ScenarioIT {
 
         repair.run();
         reader.types("run hosts-rolling-reboot");
+        reader.typesAndApproves("run hosts-rolling-restart");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.quiesce.web.live;
 
-import io.quiesce.inventory.Stack;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.facts.Caution;
@@ -10,6 +8,7 @@ import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Site;
+import io.quiesce.inventory.Stack;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.evidence.DrainChart;
