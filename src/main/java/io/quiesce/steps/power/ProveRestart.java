@@ -35,8 +35,9 @@ record ProveRestart(NoteUnits units) implements Step {
             if (now.isEmpty()) {
                 run.note("No invocation id was compared, because the stack names no units.");
             }
-            List<Target> unproved = now.keySet().stream()
-                    .filter(target -> !isProved(run, target.node(), now.get(target)))
+            List<Target> unproved = now.entrySet().stream()
+                    .filter(each -> !isProved(run, each.getKey().node(), each.getValue()))
+                    .map(Map.Entry::getKey)
                     .toList();
             return Outcome.done(Map.of("restartUnproved", !unproved.isEmpty()));
         });
