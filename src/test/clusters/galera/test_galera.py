@@ -71,7 +71,7 @@ class Scripts(ClusterTest):
             node.run("systemctl stop mariadb")
 
         operator.post(f"{path}/check")
-        expect("the state Down", lambda: operator.get(path)["state"] == "serves-no-data", timeout=60)
+        expect("the state Down", lambda: str(operator.get(path)["state"]) == "serves-no-data", timeout=60)
 
         self.start("galera-restart").finish()
         self.judge_whole()

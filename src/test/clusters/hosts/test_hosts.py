@@ -70,7 +70,7 @@ class Runbooks(HostsTest):
             {"runbook": "hosts-rolling-reboot", "cron": f"{opens.minute} {opens.hour} * * *", "lasts": "1h", "variables": {"patch": True}}]}
         quiesce, path = self.quiesce(), f"clusters/{self.cluster.name}"
 
-        expect("the run of the window", lambda: quiesce.operator.get(path)["nextWindow"]["run"])
+        expect("the run of the window", lambda: bool(quiesce.operator.get(path)["nextWindow"]["run"]))
         run = quiesce.adopt(quiesce.operator.get(path)["nextWindow"]["run"])
         run.follow(until=lambda: run.approved_at)
         quiesce.restart()
